@@ -4,8 +4,8 @@ kafkasim_precompiled_header(world <algorithm> <filesystem> <functional> <sstream
 
 set(core base protocol network log replication raft controller zookeeper coordinator consumer_group group transaction
   share client broker queue)
-set(run kernel net disk history world host queues workload progress check metrics expect timeline monitoring instants
-  simulation)
+set(run kernel net disk history world host queues workload progress check figures metrics expect timeline monitoring
+  instants simulation)
 set(record facts control recorder result trace openmetrics replay)
 
 set(core_header PCH world)

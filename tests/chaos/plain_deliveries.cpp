@@ -262,8 +262,8 @@ sim::Result measured_result(const sim::Scenario& scenario) {
   sim::LagMeter lag{simulation.world()};
   while (simulation.step())
     if (corruption().world != nullptr) corruption().world(const_cast<sim::World&>(simulation.world()));
-  const sim::Verdict verdict = sim::judge(simulation.view());
-  return sim::make_result(simulation, verdict, sim::evaluate_expectations(simulation.view(), verdict), lag);
+  sim::Verdict verdict = sim::judge(simulation.view());
+  return sim::make_result(simulation, verdict, lag);
 }
 
 }  // namespace

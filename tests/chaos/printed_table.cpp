@@ -201,7 +201,7 @@ class PrintedTableCheck {
     if (problem.is_sum)
       require(sum == problem.total && problem.unexplained >= 0,
               "the parts are " + sim::grouped(sum) + ": " + statement);
-    if (problem.metric.empty()) return;
+    if (problem.figure == Figure::none) return;
     std::string cell;
     for (const PrintedFigure& figure : kPrintedFigures)
       if (figure.metric == problem.metric)
@@ -225,7 +225,8 @@ class PrintedTableCheck {
   bool is_in_incident(const std::string& client, std::string_view metric, const std::string& cell) const {
     for (const sim::Incident& incident : result_.incidents)
       for (const sim::IncidentFigure& figure : incident.figures)
-        if (figure.client == client && metric_of(figure.measure) == metric && sim::short_duration(figure.time) == cell)
+        if (figure.client == client && id_of(figure_of(figure.measure)) == metric &&
+            sim::short_duration(figure.time) == cell)
           return true;
     // A wait that a setting such as linger.ms causes is no incident.
     for (const sim::Measurement& row : sim::measurements_of(result_))

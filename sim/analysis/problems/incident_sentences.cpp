@@ -182,7 +182,7 @@ class IncidentEvents {
 
 bool has_figure(const Incident& incident, const Problem& problem) {
   return std::any_of(incident.figures.begin(), incident.figures.end(), [&](const IncidentFigure& figure) {
-    return metric_of(figure.measure) == problem.metric && figure.client == problem.client &&
+    return figure_of(figure.measure) == problem.figure && figure.client == problem.client &&
            figure.time.count() == problem.total;
   });
 }
@@ -203,7 +203,7 @@ bool has_sentence_like(const Incident& incident, const Message& reason) {
 // records are worse than any wait, so they keep their entry.
 bool explains(const Result& result, const Incident& incident, const Problem& problem) {
   if (problem.is_sum || problem.parts.empty() || problem.kind == SymptomKind::errors ||
-      severity_of(problem.kind) != SymptomSeverity::delay || problem.metric == "unread")
+      severity_of(problem.kind) != SymptomSeverity::delay || problem.figure == Figure::unread)
     return false;
   // The peak of a backlog can be an instant, whose states explain nothing.
   if (const Span peak = problem.parts.front().span; problem.kind == SymptomKind::lag && peak.end - peak.begin < 100ms)

@@ -1,180 +1,130 @@
 #include "sim/analysis/problems/problem_kinds.hpp"
 
 #include <algorithm>
+#include <string>
 
-#include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 #include "sim/record/result/outside_figures.hpp"
-#include "sim/record/result/result.hpp"
-#include "sim/scenario/model/client_names.hpp"
+#include "sim/record/result/table/measurements.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-constexpr ProblemKind kProblemKinds[] = {
-    {"lost", SymptomKind::lost, {}, ProblemClass::lost},
-    {"not_taken", SymptomKind::failed, {FindingType::not_sent}, ProblemClass::missing},
-    {"indeterminate",
-     SymptomKind::failed,
-     {FindingType::never_sent, FindingType::real_unstored},
-     ProblemClass::missing},
-    {"failed", SymptomKind::failed, {}, ProblemClass::missing},
-    {"failed_in_log", SymptomKind::uncertain, {}, ProblemClass::expected},
-    {"duplicated", SymptomKind::duplicated, {}, ProblemClass::wrong_data},
-    {"resent", SymptomKind::duplicated, {}, ProblemClass::wrong_data},
-    {"reordered", SymptomKind::reordered, {}, ProblemClass::wrong_data},
-    {"split_keys", SymptomKind::split, {}, ProblemClass::expected},
-    {"outage",
-     SymptomKind::outage,
-     {FindingType::write_outage, FindingType::write_outage_to_end},
-     ProblemClass::short_wait},
-    {"blocked", SymptomKind::blocked, {FindingType::waits_for_queue}, ProblemClass::short_wait},
-    {"max_latency", SymptomKind::outage, {FindingType::produce_max}, ProblemClass::short_wait},
-    {"median_latency", SymptomKind::latency, {FindingType::produce_median}, ProblemClass::short_wait},
-    {"never_processed",
-     SymptomKind::skipped,
-     {FindingType::never_processed, FindingType::share_archived},
-     ProblemClass::missing},
-    {"unprocessed", SymptomKind::skipped, {FindingType::never_processed}, ProblemClass::missing},
-    {"missed", SymptomKind::skipped, {FindingType::missed}, ProblemClass::missing},
-    {"given_up", SymptomKind::skipped, {FindingType::given_up}, ProblemClass::missing},
-    {"skipped", SymptomKind::skipped, {}, ProblemClass::missing},
-    {"before_start", SymptomKind::passed, {FindingType::started_at_end}, ProblemClass::expected},
-    {"deleted_before_start", SymptomKind::passed, {}, ProblemClass::expected},
-    {"redelivered", SymptomKind::duplicated, {}, ProblemClass::expected},
-    {"processed_again", SymptomKind::duplicated, {}, ProblemClass::expected},
-    {"refetched", SymptomKind::duplicated, {}, ProblemClass::expected},
-    {"poll_timeouts", SymptomKind::errors, {FindingType::commit_failed}, ProblemClass::expected},
-    {"processed_out_of_order",
-     SymptomKind::reordered,
-     {FindingType::processed_out_of_order, FindingType::messages_out_of_order},
-     ProblemClass::wrong_data},
-    {"out_of_key_order", SymptomKind::reordered, {FindingType::out_of_key_order}, ProblemClass::wrong_data},
-    {"aborted_reads", SymptomKind::aborted, {}, ProblemClass::wrong_data},
-    {"unread",
-     SymptomKind::lag,
+// The findings that explain a figure. Without any, it gets all findings of its kind that no earlier row has claimed.
+// A harm without a row is a problem too, and comes last.
+constexpr struct {
+  Figure figure;
+  FindingType findings[5];
+} kClaims[] = {
+    {Figure::lost, {}},
+    {Figure::not_taken, {FindingType::not_sent}},
+    {Figure::indeterminate, {FindingType::never_sent, FindingType::real_unstored}},
+    {Figure::failed, {}},
+    {Figure::failed_in_log, {}},
+    {Figure::duplicated, {}},
+    {Figure::resent, {}},
+    {Figure::reordered, {}},
+    {Figure::split_keys, {}},
+    {Figure::outage, {FindingType::write_outage, FindingType::write_outage_to_end}},
+    {Figure::blocked, {FindingType::waits_for_queue}},
+    {Figure::max_latency, {FindingType::produce_max}},
+    {Figure::median_latency, {FindingType::produce_median}},
+    {Figure::never_processed, {FindingType::never_processed, FindingType::share_archived}},
+    {Figure::unprocessed, {FindingType::never_processed}},
+    {Figure::missed, {FindingType::missed}},
+    {Figure::given_up, {FindingType::given_up}},
+    {Figure::skipped, {}},
+    {Figure::before_start, {FindingType::started_at_end}},
+    {Figure::deleted_before_start, {}},
+    {Figure::processed_again, {}},
+    {Figure::redelivered, {}},
+    {Figure::refetched, {}},
+    {Figure::poll_timeouts, {FindingType::commit_failed}},
+    {Figure::processed_out_of_order, {FindingType::processed_out_of_order, FindingType::messages_out_of_order}},
+    {Figure::out_of_key_order, {FindingType::out_of_key_order}},
+    {Figure::aborted_reads, {}},
+    {Figure::aborted_fetches, {}},
+    {Figure::unread,
      {FindingType::unread, FindingType::lag, FindingType::share_lag, FindingType::messages_unread,
-      FindingType::failover_lag},
-     ProblemClass::unread},
-    {"pause", SymptomKind::pause, {FindingType::pause}, ProblemClass::short_wait},
-    {"max_end_to_end", SymptomKind::outage, {FindingType::end_to_end_max}, ProblemClass::short_wait},
-    {"median_end_to_end", SymptomKind::latency, {FindingType::end_to_end_median}, ProblemClass::short_wait},
-    {"delivery_gap", SymptomKind::outage, {FindingType::consumer_stall}, ProblemClass::short_wait},
-    {"max_time_to_processed", SymptomKind::latency, {FindingType::processed_late}, ProblemClass::short_wait},
-    {"twice", SymptomKind::duplicated, {FindingType::output_twice}, ProblemClass::wrong_data},
-    {"unfounded", SymptomKind::duplicated, {FindingType::from_aborted}, ProblemClass::wrong_data},
-    {"missing", SymptomKind::skipped, {FindingType::output_missing}, ProblemClass::missing},
-    {"overcounted", SymptomKind::duplicated, {FindingType::overcounted}, ProblemClass::wrong_data},
-    {"undercounted", SymptomKind::skipped, {FindingType::undercounted}, ProblemClass::wrong_data},
+      FindingType::failover_lag}},
+    {Figure::pause, {FindingType::pause}},
+    {Figure::max_end_to_end, {FindingType::end_to_end_max}},
+    {Figure::median_end_to_end, {FindingType::end_to_end_median}},
+    {Figure::delivery_gap, {FindingType::consumer_stall}},
+    {Figure::max_time_to_processed, {FindingType::processed_late}},
+    {Figure::twice, {FindingType::output_twice}},
+    {Figure::unfounded, {FindingType::from_aborted}},
+    {Figure::missing, {FindingType::output_missing}},
+    {Figure::overcounted, {FindingType::overcounted}},
+    {Figure::undercounted, {FindingType::undercounted}},
 };
 
-class ProblemFigures {
- public:
-  explicit ProblemFigures(const Result& result) : result_{result} {}
+std::size_t claim_of(Figure figure) {
+  std::size_t row = 0;
+  while (row < std::size(kClaims) && kClaims[row].figure != figure) ++row;
+  return row;
+}
 
-  std::vector<ProblemFigure> collect() {
-    for (const auto& [name, figures] : result_.effects) {
-      begin(name, "problem.of-pipeline");
-      add_rows(figures.kRows, figures.values);
-    }
-    for (const auto& [name, figures] : result_.records) add_producer(name, figures);
-    for (const auto& [name, figures] : result_.delivery) add_group(name, figures);
-    if (result_.outside) add_outside(*result_.outside);
-    for (const auto& [name, figures] : result_.senders) {
-      begin(name, "problem.of-producer");
-      add("lost", figures["lost"]);
-      add("failed", figures["failed"]);
-    }
-    for (const auto& [name, figures] : result_.receivers) {
-      begin(name, "problem.of-receivers");
-      add("processed_again", figures["processed_again"] == figures["redelivered"] ? 0 : figures["processed_again"]);
-      add("redelivered", figures["redelivered"]);
-      add("processed_out_of_order", figures.keyed ? figures["processed_out_of_order"] : 0);
-      add("unread", figures["unread"]);
-    }
-    return std::move(figures_);
-  }
+// A pipeline has the name of its producer, and claims the findings on its output first.
+int claiming_order(ClientRole role) {
+  using enum ClientRole;
+  if (role == pipeline) return 0;
+  if (role == producer || role == group_producers || role == application) return 1;
+  return role == group || role == share_group ? 2 : role == real_group ? 3 : role == sender ? 4 : 5;
+}
 
- private:
-  // The instances of a client follow each other, and share their figures.
-  void begin(const std::string& name, std::string_view subject) {
-    const std::string client = without_instance(name);
-    const Message named{subject, {{"name", client}}};
-    if (client != next_.client || !named.has_template_of(next_.subject)) first_ = figures_.size();
-    next_ = {nullptr, client, named};
-  }
-
-  ProblemFigure& add(std::string_view metric, std::int64_t value) {
-    const auto* kind = std::find_if(std::begin(kProblemKinds), std::end(kProblemKinds),
-                                    [metric](const ProblemKind& row) { return row.metric == metric; });
-    INVARIANT(kind != std::end(kProblemKinds), "the table has this kind of problem");
-    std::size_t i = first_;
-    while (i < figures_.size() && figures_[i].kind != kind) ++i;
-    if (i == figures_.size()) figures_.push_back({kind, next_.client, next_.subject});
-    figures_[i].total = is_time(kind->kind) ? std::max(figures_[i].total, value) : figures_[i].total + value;
-    return figures_[i];
-  }
-
-  // Adds each kind of problem that is a figure of the table.
-  void add_rows(std::span<const FigureRow> rows, std::span<const std::optional<std::int64_t>> values) {
-    for (const ProblemKind& kind : kProblemKinds)
-      for (std::size_t i = 0; i < rows.size(); ++i)
-        if (rows[i].key == kind.metric) add(kind.metric, values[i].value_or(0));
-  }
-
-  void add_producer(const std::string& name, const RecordFigures& figures) {
-    begin(name, figures.outside             ? "problem.of-application"
-                : is_member_producer(name) ? "problem.of-senders"
-                                            : "problem.of-producer");
-    add_rows(figures.kRows, figures.values);
-    if (const LatencyFigures* latency = find_figures(result_.produce_latency, name);
-        latency != nullptr && !figures.outside) {
-      add("max_latency", latency->max.count());
-      add("median_latency", latency->p50.count());
-    }
-  }
-
-  void add_outside(const OutsideFigures& outside) {
-    for (const auto& [name, figures] : outside.applications) {
-      begin(name, "problem.of-application");
-      add("resent", figures["resent"]);
-      add("aborted_reads", figures["aborted_reads"]);
-      add("poll_timeouts", figures["poll_timeouts"]);
-    }
-    for (const auto& [name, figures] : outside.groups) {
-      begin(name, "problem.of-group");
-      add("unprocessed", figures["unprocessed"]);
-      add("skipped", figures["skipped"]);
-      add(figures.known("processed_again") ? "processed_again" : "refetched", figures.repeats());
-      add("unread", figures["unread"]);
-      add("pause", figures["pause_s"]);
-    }
-  }
-
-  void add_group(const std::string& name, DeliveryFigures figures) {
-    begin(name, figures.share ? "problem.of-share-group" : "problem.of-group");
-    if (figures["redelivered"] > 0) figures.set("processed_again", 0);  // the redeliveries include these records
-    if (figures["out_of_key_order"] <= figures["processed_out_of_order"]) figures.set("out_of_key_order", 0);
-    add_rows(figures.kRows, figures.values);
-    const StartUpFigures& later = *find_figures(result_.start_ups, name);
-    const LatencyFigures* whole = find_figures(result_.first_delivery, name);
-    add("pause", later.pause.count());
-    Message& qualifier = add("max_end_to_end", later.latency.max.count()).qualifier;
-    if (whole != nullptr && whole->max > later.latency.max) qualifier = {"problem.after-start-up"};
-    add("median_end_to_end", later.latency.p50.count());
-    add("delivery_gap", figures.waited.count());
-    add("max_time_to_processed", later.has_late_processing() ? later.time_to_processed.max.count() : 0);
-  }
-
-  const Result& result_;
-  std::vector<ProblemFigure> figures_;
-  ProblemFigure next_{};
-  std::size_t first_ = 0;  // of the current client
-};
+// Whether another harm of the client has the same records.
+bool is_covered(const Result& result, const FigureValue& value) {
+  if (value.role == ClientRole::real_group)
+    return value.figure == Figure::refetched &&
+           find_figures(result.outside->groups, value.client)->known("processed_again").has_value();
+  if (value.figure != Figure::processed_again && value.figure != Figure::out_of_key_order) return false;
+  if (value.role == ClientRole::queue_consumer)
+    return value.amount == (*find_figures(result.receivers, value.client))["redelivered"];
+  const DeliveryFigures& group = *find_figures(result.delivery, value.client);
+  return value.figure == Figure::processed_again ? group["redelivered"] > 0
+                                                 : value.amount <= group["processed_out_of_order"];
+}
 
 }  // namespace
 
-std::span<const ProblemKind> problem_kinds() { return kProblemKinds; }
+Message ProblemFigure::statement(const Message& partitions) const {
+  if (claim_of(value.figure) == std::size(kClaims)) return figure_message(value);
+  return {"problem." + std::string{id_of(value.figure)},
+          {{"client", client_message(value.role, value.client)},
+           {"count", value.amount},
+           {"time", Duration{value.amount}},
+           {"qualifier", qualifier},
+           {"partitions", partitions}}};
+}
 
-std::vector<ProblemFigure> problem_figures(const Result& result) { return ProblemFigures{result}.collect(); }
+std::vector<ProblemFigure> problem_figures(const Result& result, bool with_repeats) {
+  std::vector<ProblemFigure> figures;
+  for (FigureValue& value : figure_values(result)) {
+    const FigureRow& row = row_of(value.figure);
+    // The summary leaves out a count that does no harm. Its findings decide whether a wait does.
+    const bool counts = value.in_summary || (row.is_time() && value.figure != Figure::max_time_to_processed);
+    if (!row.is_problem() || !counts) continue;
+    if (is_covered(result, value) && !(with_repeats && value.figure == Figure::processed_again)) continue;
+    const LatencyFigures* whole =
+        value.figure == Figure::max_end_to_end ? find_figures(result.first_delivery, value.client) : nullptr;
+    const bool is_later = whole != nullptr && whole->max > Duration{value.amount};
+    figures.push_back({std::move(value), is_later ? Message{"problem.after-start-up"} : Message{}});
+  }
+  stable_order(figures, [](const ProblemFigure& a, const ProblemFigure& b) {
+    const int first = claiming_order(a.value.role), second = claiming_order(b.value.role);
+    if (first != second) return first < second;
+    if (a.value.client_number != b.value.client_number) return a.value.client_number < b.value.client_number;
+    return claim_of(a.value.figure) < claim_of(b.value.figure);
+  });
+  return figures;
+}
+
+bool is_explained_by(Figure figure, FindingType type) {
+  const std::size_t row = claim_of(figure);
+  if (row == std::size(kClaims)) return false;
+  const auto& types = kClaims[row].findings;
+  return types[0] == FindingType::none || (type != FindingType::none && std::count(types, std::end(types), type) > 0);
+}
 
 }  // namespace kafkasim::sim

@@ -1,11 +1,7 @@
-// The kinds of problem that a figure measures.
+// The figures of a run that can be problems.
 #pragma once
 
-#include <array>
 #include <cstdint>
-#include <span>
-#include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/record/result/finding_type.hpp"
@@ -32,26 +28,20 @@ enum class ProblemClass : std::uint8_t {
 };
 inline constexpr Duration kLongWait = 5s;
 
-struct ProblemKind {
-  std::string_view metric;  // its statement is the message "problem.METRIC"
-  SymptomKind kind;
-  /// The types of its findings. Without any, it has all other findings of `kind`.
-  std::array<FindingType, 5> findings;
-  ProblemClass problem_class;
-};
-
-std::span<const ProblemKind> problem_kinds();
-
-/// The value of a kind for one client.
+/// The value of a harm for one client.
 struct ProblemFigure {
-  const ProblemKind* kind;
-  std::string client;
-  Message subject;           // such as "producer checkout"
-  std::int64_t total = 0;    // it may be 0
-  Message qualifier{};       // such as "after start-up"
+  FigureValue value;    // it may be 0
+  Message qualifier{};  // such as "after start-up"
+
+  /// Such as "3 acknowledged records from producer checkout are lost".
+  Message statement(const Message& partitions = {}) const;
 };
 
-/// The figures of all clients. Those of one client follow each other, in the order in which they claim findings.
-std::vector<ProblemFigure> problem_figures(const Result& result);
+/// The harms of all clients. Those of one client follow each other, in the order in which they claim findings.
+/// Redeliveries include the records that are processed again, so those are listed beside them only `with_repeats`.
+std::vector<ProblemFigure> problem_figures(const Result& result, bool with_repeats = false);
+
+/// Whether findings of this type can explain the figure. Their kind must also be its `why`.
+bool is_explained_by(Figure figure, FindingType type);
 
 }  // namespace kafkasim::sim

@@ -22,7 +22,7 @@ class ProblemRanks {
   explicit ProblemRanks(const Result& result);
 
   /// The problem must have its parts. The calls follow the order of problem_figures().
-  std::int64_t measured(const ProblemKind& kind, const Problem& problem);
+  std::int64_t measured(const Problem& problem);
   /// `largest` is the main finding of the problem.
   static std::int64_t unmeasured(const Problem& problem, const Finding& largest);
 

@@ -19,15 +19,14 @@ namespace {
 
 constexpr std::int64_t kNotableWait = Duration{1s}.count();  // a shorter wait is only a measurement
 
-bool claims_finding(const ProblemKind& kind, const Finding& finding) {
-  if (finding.kind != kind.kind || !finding.only_for.empty()) return false;
-  if (kind.metric == "unread" && finding.scope != Finding::Scope::end_of_run &&
+bool claims_finding(const FigureRow& kind, const Finding& finding) {
+  if (finding.kind != kind.why || !finding.only_for.empty()) return false;
+  if (kind.figure == Figure::unread && finding.scope != Finding::Scope::end_of_run &&
       finding.scope != Finding::Scope::incident)
     return false;
-  if (const MessageArgument* call = finding.symptom.find("call"); call != nullptr && kind.metric == "blocked")
+  if (const MessageArgument* call = finding.symptom.find("call"); call != nullptr && kind.figure == Figure::blocked)
     return call->names.front() == "send()";
-  return kind.findings.front() == FindingType::none ||
-         std::count(kind.findings.begin(), kind.findings.end(), finding.type()) > 0;
+  return is_explained_by(kind.figure, finding.type());
 }
 
 // Findings with the same history share a part. No part takes more than the figure has left.
@@ -130,44 +129,40 @@ class ProblemList {
   }
 
  private:
-  void add_measured(const ProblemFigure& figure) {
-    const ProblemKind& kind = *figure.kind;
-    if (figure.total == 0) return;
+  void add_measured(const ProblemFigure& measured) {
+    const FigureValue& figure = measured.value;
+    const FigureRow& kind = row_of(figure.figure);
+    if (figure.amount == 0) return;
     std::vector<std::size_t> own;
     std::erase_if(unclaimed_[figure.client], [&](std::size_t index) {
       if (!claims_finding(kind, result_.findings[index])) return false;
       // The figure of a wait leaves out the start-up.
-      if (!is_time(kind.kind) || result_.findings[index].amount <= figure.total + figure.total / 100)
+      if (!kind.is_time() || result_.findings[index].amount <= figure.amount + figure.amount / 100)
         own.push_back(index);
       return true;
     });
-    if (is_time(kind.kind) && !own.empty() && !is_start_up_effect(result_, result_.findings[own.front()]))
+    if (kind.is_time() && !own.empty() && !is_start_up_effect(result_, result_.findings[own.front()]))
       std::erase_if(own, [&](std::size_t index) { return is_start_up_effect(result_, result_.findings[index]); });
-    if (kind.metric == "unread")  // uncommitted offsets explain consumer lag, but no unread record
+    if (kind.figure == Figure::unread)  // uncommitted offsets explain consumer lag, but no unread record
       std::erase_if(own, [&](std::size_t index) {
         const FindingStep* lead = result_.findings[index].explanation.find(FindingStep::Emphasis::lead);
         return lead != nullptr && lead->is(StepKind::uncommitted);
       });
-    Problem problem{kind.metric, kind.kind, figure.client, figure.total};
+    Problem problem{kind.figure, *kind.why, figure.client, figure.amount};
     if (!is_notable(problem, own)) return;
-    (is_time(kind.kind) || kind.kind == SymptomKind::lag ? add_episodes : add_record_parts)(result_.findings, own,
-                                                                                            problem);
+    (kind.is_time() || kind.why == SymptomKind::lag ? add_episodes : add_record_parts)(result_.findings, own, problem);
     if (problem.is_sum) complete_record_parts(result_, problem);
     problem.of_start_up = !own.empty() && std::all_of(own.begin(), own.end(), [&](std::size_t index) {
       return is_start_up_effect(result_, result_.findings[index]);
     });
-    problem.statement = {"problem." + std::string{kind.metric},
-                         {{"client", figure.subject},
-                          {"count", figure.total},
-                          {"time", Duration{figure.total}},
-                          {"qualifier", figure.qualifier},
-                          {"partitions", partitions_of(problem)}}};
-    problem.rank = ranks_.measured(kind, problem);
-    if (problem.metric == "split_keys" && own.empty()) refer_to_other_partitioner(problem);
-    if (problem.metric == "pause") add_later_pauses(problem);
-    if (problem.metric == "lost") add_receivers_of_lost_records(problem);
+    problem.statement = measured.statement(partitions_of(problem));
+    problem.rank = ranks_.measured(problem);
+    if (problem.figure == Figure::split_keys && own.empty()) refer_to_other_partitioner(problem);
+    if (problem.figure == Figure::pause) add_later_pauses(problem);
+    if (problem.figure == Figure::lost) add_receivers_of_lost_records(problem);
     // The time to the end of processing has no states, so it replaces no other entry.
-    if (is_time(kind.kind) && kind.metric != "max_time_to_processed") waits_[figure.client].push_back(problems_.size());
+    if (kind.is_time() && kind.figure != Figure::max_time_to_processed)
+      waits_[figure.client].push_back(problems_.size());
     problems_.push_back(std::move(problem));
   }
 
@@ -240,20 +235,20 @@ class ProblemList {
   }
 
   bool is_notable(const Problem& problem, const std::vector<std::size_t>& own) {
-    if (result_.cut_off &&
-        (problem.metric == "unread" || (problem.metric == "indeterminate" && own.empty())))  // records are in flight
+    if (result_.cut_off && (problem.figure == Figure::unread ||
+                            (problem.figure == Figure::indeterminate && own.empty())))  // records are in flight
       return problem.total * (result_.simulated / 1s) > result_.total["sent"];
     if (!is_time(problem.kind)) return true;
     if (!own.empty() && is_usual_latency(result_.findings[own.front()])) return false;
     // A fault can keep a group from forming. That wait is more than its start-up.
     const bool has_fault = !own.empty() && !result_.findings[own.front()].explanation.impairments.empty();
-    if (problem.metric == "delivery_gap" && !has_fault &&
+    if (problem.figure == Figure::delivery_gap && !has_fault &&
         is_start_up_wait(result_, problem.client, Duration{problem.total}))
       return false;
     const bool is_unusual = !own.empty() && result_.findings[own.front()].weight > 0;
     const bool is_longer =
         own.empty() ? waits_[problem.client].empty() : !repeats_a_wait(problem.client, result_.findings[own.front()]);
-    if (problem.kind == SymptomKind::latency || problem.metric == "delivery_gap") return is_unusual && is_longer;
+    if (problem.kind == SymptomKind::latency || problem.figure == Figure::delivery_gap) return is_unusual && is_longer;
     return problem.total >= kNotableWait && is_longer;
   }
 
@@ -276,8 +271,7 @@ class ProblemList {
     }
     for (const auto& [key, similar] : by_statement) {
       const Finding& largest = findings[similar.front()];
-      Problem problem{
-          .metric = "", .kind = largest.kind, .client = client, .total = largest.amount, .statement = largest.symptom};
+      Problem problem{.kind = largest.kind, .client = client, .total = largest.amount, .statement = largest.symptom};
       add_episodes(findings, similar, problem);
       problem.of_start_up = is_start_up_effect(result_, largest);
       problem.rank = ProblemRanks::unmeasured(problem, largest);

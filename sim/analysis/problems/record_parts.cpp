@@ -15,15 +15,15 @@ std::string_view history_of_remainder(const Result& result, const Problem& probl
     resent += figures["failed_in_log"] - figures.uncertain;
     in_flight += problem.parts.empty() ? figures["indeterminate"] : figures.under_way;
   }
-  if (problem.metric == "failed_in_log" && resent == problem.unexplained) return "history.stored-by-resend";
-  if (problem.metric == "indeterminate" && in_flight > 0) return "history.in-flight";
-  if (problem.metric == "resent") return "story.real.resent-why";
-  if (problem.metric == "poll_timeouts") return "history.real.slow-poll";
+  if (problem.figure == Figure::failed_in_log && resent == problem.unexplained) return "history.stored-by-resend";
+  if (problem.figure == Figure::indeterminate && in_flight > 0) return "history.in-flight";
+  if (problem.figure == Figure::resent) return "story.real.resent-why";
+  if (problem.figure == Figure::poll_timeouts) return "history.real.slow-poll";
   const DeliveryFigures* group = find_figures(result.delivery, problem.client);
-  if (group == nullptr) return problem.metric == "aborted_reads" ? "story.real.aborted-reads-why" : "";
-  if (problem.metric == "given_up" && problem.total - group->abandoned == problem.unexplained)
+  if (group == nullptr) return problem.figure == Figure::aborted_fetches ? "story.real.aborted-reads-why" : "";
+  if (problem.figure == Figure::given_up && problem.total - group->abandoned == problem.unexplained)
     return "history.skipped-and-processed";
-  return problem.metric == "processed_again" && (*group)["redelivered"] == 0 ? "history.several-offsets" : "";
+  return problem.figure == Figure::processed_again && (*group)["redelivered"] == 0 ? "history.several-offsets" : "";
 }
 
 // How many indeterminate records are in the log. Empty if the figures do not determine that.
@@ -48,7 +48,7 @@ void complete_record_parts(const Result& result, Problem& problem) {
       problem.parts.push_back(
           {std::exchange(problem.unexplained, 0), {}, {Message{id}}, {kStart, kStart + result.simulated}});
   }
-  if (problem.metric == "indeterminate")
+  if (problem.figure == Figure::indeterminate)
     if (const Message stored = indeterminate_in_log(result, problem))
       for (ProblemPart& part : problem.parts) part.reasons.push_back(stored);
   if (has_remainder) return;

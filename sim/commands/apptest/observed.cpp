@@ -17,13 +17,13 @@ namespace kafkasim::sim::apptest {
 namespace {
 
 // Reads the counts and flags that `object` has.
-void read_figures(const JsonValue& object, std::span<const FigureRow> rows,
+void read_figures(const JsonValue& object, std::span<const FieldRow> rows,
                   std::span<std::optional<std::int64_t>> values) {
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const JsonValue value = object[std::string{rows[i].key}];
     if (const std::optional<std::uint64_t> number = value.unsigned_integer())
       values[i] = static_cast<std::int64_t>(*number);
-    else if (value && rows[i].unit == FigureUnit::flag)
+    else if (value && rows[i].unit == FieldUnit::flag)
       values[i] = value.text() == "true" ? 1 : 0;
   }
 }
@@ -49,14 +49,14 @@ ObservedApplication read_application(const JsonValue& result, const std::string&
   application.acks = requests["acks"].strings();
   application.groups = requests["groups"].strings();
   for (const char* section : {"applications", "records"})
-    read_figures(result[section][name], figure_table::kApplication, application.values);
+    read_figures(result[section][name], result_fields::kApplication, application.values);
   application.processing_s = seconds_in(requests["processing_s"]).value_or(0);
   for (const std::string& topic : requests["outputs"].keys()) {
     const JsonValue figures = requests["outputs"][topic];
     ObservedTopic& output = application.outputs.emplace_back();
     output.name = topic;
     output.acks = figures["acks"].strings();
-    read_figures(figures, figure_table::kOutput, output.values);
+    read_figures(figures, result_fields::kOutput, output.values);
     for (const JsonValue& place : figures["words"].elements())
       if (const std::vector<JsonValue> pair = place.elements(); pair.size() == 2)
         output.words.push_back({static_cast<std::int64_t>(pair[0].unsigned_integer().value_or(0)),
@@ -125,7 +125,7 @@ std::optional<Observed> read_observed(const std::filesystem::path& file, const w
     if (std::none_of(observed.applications.begin(), observed.applications.end(), has_group)) continue;
     ObservedGroup& group = observed.groups.emplace_back();
     group.name = name;
-    read_figures(result["real_groups"][name], figure_table::kRealGroup, group.values);
+    read_figures(result["real_groups"][name], result_fields::kRealGroup, group.values);
   }
   for (const JsonValue& expectation : result["expectations"].elements()) {
     if (expectation["holds"].text() == "true") continue;

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "sim/commands/apptest/run_log.hpp"
-#include "sim/record/result/figure_table.hpp"
 #include "sim/record/result/outside_figures.hpp"
+#include "sim/record/result/result_fields.hpp"
 #include "sim/serve/server/outcome.hpp"
 #include "sim/serve/server/process_options.hpp"
 
@@ -20,7 +20,7 @@ struct ObservedTopic : OutputFigures {
   std::string name;
 };
 
-struct ObservedApplication : Figures<figure_table::kApplication> {
+struct ObservedApplication : Figures<result_fields::kApplication> {
   std::string name;
   std::vector<std::string> topics, acks, libraries, groups;
   std::vector<ObservedTopic> outputs;  // it is empty if there are many topics
@@ -37,7 +37,7 @@ struct ObservedApplication : Figures<figure_table::kApplication> {
   const ObservedTopic* output(const std::string& topic) const;
 };
 
-struct ObservedGroup : Figures<figure_table::kRealGroup> {
+struct ObservedGroup : Figures<result_fields::kRealGroup> {
   std::string name;
 };
 

@@ -12,7 +12,7 @@ ObservedApplication in_topic(ObservedApplication application, const std::string&
   const ObservedTopic topic = known != nullptr ? *known : ObservedTopic{{}, name};
   for (std::size_t own = 0; own < topic.values.size(); ++own)
     for (std::size_t row = 0; row < application.values.size(); ++row)
-      if (figure_table::kApplication[row].key == figure_table::kOutput[own].key)
+      if (result_fields::kApplication[row].key == result_fields::kOutput[own].key)
         application.values[row] = topic.values[own].value_or(0);
   application.set("abandoned", topic["abandoned_rejected"] + topic["abandoned_unfinished"]);
   if (known != nullptr && topic["has_transactions"] == 0) application.set("committed_transactions", 0);

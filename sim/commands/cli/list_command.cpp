@@ -143,6 +143,16 @@ int metrics_command(const std::vector<std::string>& words, const Terminal& termi
     }
     if (has_heading) terminal.out << "\n";
   }
+  bool has_heading = false;
+  for (const FigureRow& row : figure_rows()) {
+    if (!row.is_metric || !mentions_all("figures " + std::string{row.name}.append(" ").append(row.label), words))
+      continue;
+    if (!has_heading) terminal.out << style(Colour::bold, "Figures of the summary") << "\n";
+    has_heading = found = true;
+    terminal.out << "  " << style(Colour::cyan, figure_usage(row)) << "\n"
+                 << indented_text(std::string{row.label}, 6, terminal);
+  }
+  if (has_heading) terminal.out << "\n";
   if (!found) {
     terminal.err << "no metric matches these words; kafkasim metrics shows them all\n";
     return exit_code::holds;

@@ -78,8 +78,9 @@ class WhyCommand {
     if (chosen == results_.size()) return std::nullopt;
     scenario_ = runs_.variants[chosen];
     Answer found = explain_symptom(results_[chosen], *symptom_in(subject.asked, results_[chosen]));
-    if (const SymptomKind kind = found.symptom.kind;
-        subject.asked.kind && subject.asked.kind != kind && kind != SymptomKind::passed)
+    found.states_figure = subject.asked.figure != Figure::none;
+    if (const SymptomKind kind = found.symptom.kind; subject.asked.figure == Figure::none && subject.asked.kind &&
+                                                     subject.asked.kind != kind && kind != SymptomKind::passed)
       found.absent_problem = {"why.nearest-harm", {{"subject", options_.subject}, {"of", client_}}};
     return found;
   }
@@ -106,6 +107,8 @@ class WhyCommand {
     JsonWriter json;
     json.begin_object();
     json.key("harm").null();
+    if (const Figure figure = read_subject(options_.subject).asked.figure; figure != Figure::none && !results_.empty())
+      write_figure(json, highest_value(results_.front(), figure, client_));
     if (!caveat().empty()) json.field("caveat", caveat());
     if (const KeylessOrder order = order_advice(); order.note) {
       json.key("advice").begin_object();
@@ -143,6 +146,7 @@ class WhyCommand {
           failed.push_back(number);
     const WhySubject asked = read_subject(options_.subject).asked;
     if (asked.kind == SymptomKind::controller) return say("why.controller-works");
+    if (asked.figure != Figure::none && !is_released_word(asked.figure)) return figure_text(asked.figure);
     const bool of_records = asked.kind == SymptomKind::lost || asked.kind == SymptomKind::duplicated ||
                             asked.kind == SymptomKind::reordered;
     if (runs_.variants.front()->outside && asked.expectation == 0 && !of_records) return problems_in_journal();
@@ -160,6 +164,26 @@ class WhyCommand {
   }
 
  private:
+  // These two names also stand for the other problems of their kind.
+  bool is_released_word(Figure figure) const {
+    return (figure == Figure::redelivered || figure == Figure::missed) && options_.subject == id_of(figure);
+  }
+
+  // The value in each variant, and the definition.
+  std::string figure_text(Figure figure) const {
+    std::string text;
+    for (const Result& result : results_)
+      if (const std::optional<FigureValue> value = highest_value(result, figure, client_))
+        text += printable_line((result.variant.empty() ? "" : result.variant + ": ") + figure_message(*value).text()) +
+                "\n";
+    if (text.empty()) return say("why.no-figure", {{"label", row_of(figure).label}, {"of", client_}});
+    for (const std::string& line : wrap(std::string{row_of(figure).definition} + " " + say("why.no-harm"),
+                                        static_cast<std::size_t>(terminal_.columns) - 2))
+      text += "  " + line + "\n";
+    text.pop_back();
+    return text;
+  }
+
   KeylessOrder order_advice() const {
     const bool asks_for_order =
         options_.subject.empty() || read_subject(options_.subject).asked.kind == SymptomKind::reordered;
@@ -216,6 +240,9 @@ class WhyCommand {
       if (!client_.empty()) found.client = client_;
       return found;
     }
+    if (asked.figure != Figure::none)
+      if (auto found = figure_symptom(result, asked.figure, client_); found || !is_released_word(asked.figure))
+        return found;
     if (asked.kind && asked.wrong_count) return wrong_count_symptom(result, *asked.kind, client_);
     return asked.kind ? named_symptom(result, *asked.kind, asked.number, client_) : default_symptom(result, client_);
   }

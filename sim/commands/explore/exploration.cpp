@@ -90,7 +90,7 @@ void add_examples(const CrashScenario& file, Exploration& found) {
   std::map<SymptomKind, std::pair<std::size_t, RecordHarm>> worst;  // with the index of its crash
   for (std::size_t i = 0; i < found.crashes.size(); ++i)
     for (const RecordHarm& harm : found.crashes[i].outcome.worse_than(found.baseline))
-      if (auto& known = worst[harm.kind]; harm.count > known.second.count) known = {i, harm};
+      if (auto& known = worst[*row_of(harm.figure).why]; harm.count > known.second.count) known = {i, harm};
   for (const auto& [kind, example] : worst) {
     const CrashPoint& point = found.crashes[example.first].point;
     const CrashSpec crash{found.path.participants[point.participant].target, point.at - kStart, found.downtime};
@@ -108,12 +108,13 @@ std::size_t Exploration::harmful_count() const {
 std::string Exploration::scenario_text(const CrashScenario& file, const CrashResult& crash) const {
   const std::string& target = path.participants[crash.point.participant].target;
   std::vector<std::string> expect;
-  for (const std::string metric : {commits ? "processed_again" : "twice", commits ? "never_processed" : "missing"})
-    expect.push_back((commits ? metric + "(" + worker : "effects(" + worker + ", " + metric) +
-                     ") == " + std::to_string(crash.outcome.count_of(metric, worker)));
+  for (const Figure figure :
+       {commits ? Figure::processed_again : Figure::twice, commits ? Figure::never_processed : Figure::missing})
+    expect.push_back(count_expectation(figure, worker, crash.outcome.count_of(figure, worker)));
   for (const RecordHarm& harm : crash.outcome.worse_than(baseline))
-    if (!harm.expectation.empty() && std::count(expect.begin(), expect.end(), harm.expectation) == 0)
-      expect.push_back(harm.expectation);
+    if (const std::string line = count_expectation(harm.figure, harm.client, harm.count);
+        std::count(expect.begin(), expect.end(), line) == 0)
+      expect.push_back(line);
   return file.text({target, crash.point.at - kStart, downtime},
                    say("explore.crash", {{"process", target}, {"phase", phase(crash.point.phase)}}), expect);
 }

@@ -49,7 +49,7 @@ void write_phases(JsonWriter& json, const Exploration& found) {
 void write_harms(JsonWriter& json, const std::vector<RecordHarm>& harms) {
   json.begin_array();
   for (const RecordHarm& harm : harms)
-    json.record({{"metric", harm.metric}, {"client", harm.client}, {"count", harm.count}});
+    json.record({{"metric", id_of(harm.figure)}, {"client", harm.client}, {"count", harm.count}});
   json.end_array();
 }
 

@@ -28,10 +28,9 @@ struct Range {
   }
 };
 
-// "processed again", or "lost (checkout)" for another client than the worker.
+// "processed again", or "duplicates in the log (checkout)" for another client than the worker.
 std::string harm_label(const RecordHarm& harm, const std::string& worker) {
-  std::string words{harm.metric == "twice" ? "duplicated" : harm.metric};
-  std::replace(words.begin(), words.end(), '_', ' ');
+  const std::string words{row_of(harm.figure).label};
   return harm.client == worker ? words : words + " (" + harm.client + ")";
 }
 

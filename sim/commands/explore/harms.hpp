@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/common/text/message.hpp"
@@ -15,13 +14,14 @@ class Simulation;
 
 /// One kind of problem of one client.
 struct RecordHarm {
-  std::string_view metric;  // as in Problem
-  SymptomKind kind = SymptomKind::lost;
+  Figure figure = Figure::lost;
   std::string client;
   std::int64_t count = 0;
   Message statement{};
-  std::string expectation{};  // a condition that states the count; empty if no metric gives it
 };
+
+/// The line of `expect` that states a count.
+std::string count_expectation(Figure figure, const std::string& client, std::int64_t count);
 
 /// What a run has done to the records of all clients.
 struct ProcessingOutcome {
@@ -29,7 +29,7 @@ struct ProcessingOutcome {
   std::int64_t missing = 0;  // those that will never be processed
   std::vector<RecordHarm> harms{};
 
-  std::int64_t count_of(std::string_view metric, const std::string& client) const;
+  std::int64_t count_of(Figure figure, const std::string& client) const;
   /// The harms with a higher count than in `baseline`.
   std::vector<RecordHarm> worse_than(const ProcessingOutcome& baseline) const;
 };

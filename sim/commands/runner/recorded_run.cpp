@@ -276,8 +276,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
                              std::to_string(simulation.events())};
   }
   const View view = simulation.view();
-  const Verdict verdict = judge(view);
-  Result result = make_result(simulation, verdict, evaluate_expectations(view, verdict), lag);
+  Verdict verdict = judge(view);
+  Result result = make_result(simulation, verdict, lag);
   add_coverage(simulation, std::move(stop), result);
   add_warnings(view, verdict, result);
   const Facts facts = recorder ? recorder->finish(simulation.world()) : Facts{};

@@ -118,6 +118,13 @@ std::vector<Message> rejection_reasons(const Result& result, const StoryLine& re
   return {};
 }
 
+bool selects_keys(const ExpectationResult& expected) {
+  const std::optional<Line> line = parse_expectation(expected.text);
+  const Expression* metric = line ? find_metric(line->comparison.left).metric : nullptr;
+  return metric != nullptr && metric->arguments.size() == 2 &&
+         metric->arguments[1].words == std::vector<std::string>{"key"};
+}
+
 Symptom expectation_symptom(const Result& result, std::size_t expectation) {
   const ExpectationResult& expected = result.expectations[expectation];
   if (timed_out_without_controller(result, expected))
@@ -149,6 +156,13 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation) {
   if (kinds.empty()) kinds = kinds_of(measured, false);
   if (kinds.empty()) return {.expectation = expectation, .expected = expected.text, .unrelated = true};
 
+  // A figure that is a metric of its own has the value of the summary, so its problem explains it.
+  if (const FigureRow* row = summary_figure(measured.metric->text); row != nullptr && !too_low)
+    if (std::optional<Symptom> own = figure_symptom(result, row->figure, client)) {
+      own->expectation = expectation;
+      own->expected = expected.text;
+      return *own;
+    }
   symptom.kind = kinds.front();
   symptom.client = client;
   symptom.too_low = too_low;

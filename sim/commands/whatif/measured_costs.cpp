@@ -2,14 +2,14 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/commands/whatif/consumer_wait.hpp"
+#include "sim/record/result/table/measurements.hpp"
+#include "sim/run/figures/figure_comparison.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
@@ -27,17 +27,12 @@ enum class CostRole : std::uint8_t {
 };
 
 struct SummaryValue {
-  std::string statement;  // a message id
   SymptomKind kind;
-  std::string client;  // empty for a measurement of a partition or of the run
-  Message subject;
-  std::int64_t value;
+  std::int64_t original, value;  // without and with the change
   CostRole role = CostRole::direct;
-  std::string_view metric{};  // of a kind of problem
-  std::int64_t original = 0;  // the value without the change
+  FigureValue figure{};  // it is `none` for a total, and its client is empty for a figure of the whole run
 
   bool is_total() const { return role == CostRole::total; }
-  std::string key() const { return statement + " " + subject.text(); }
 };
 
 // The records that no consumer has processed, including those that were polled. A remedy must not increase them.
@@ -54,52 +49,6 @@ std::int64_t unprocessed(const Result& result) {
   return total;
 }
 
-// The figures of the summary's tables that can be the price of a change.
-void add_table_values(const Result& result, std::vector<SummaryValue>& values) {
-  const auto add = [&](const char* statement, SymptomKind kind, std::string_view subject, const std::string& name,
-                       std::int64_t value, CostRole role) {
-    values.push_back({statement, kind, without_instance(name), {subject, {{"name", name}}}, value, role});
-  };
-  constexpr std::string_view kProducer = "problem.of-producer", kGroup = "problem.of-group";
-  for (const auto& [name, latency] : result.produce_latency)
-    add("fix.produce-latency", SymptomKind::latency, kProducer, name, latency.p99.count(), CostRole::direct);
-  for (const auto& [name, figures] : result.start_ups) {
-    add("fix.end-to-end", SymptomKind::latency, kGroup, name, figures.latency.p99.count(), CostRole::direct);
-    add("fix.rebalances", SymptomKind::errors, kGroup, name, figures.rebalances, CostRole::minor);
-  }
-  for (const auto& [name, figures] : result.records)
-    add("fix.at-risk", SymptomKind::lag, kProducer, name, figures["at_risk"], CostRole::minor);
-  for (const auto& [name, figures] : result.delivery)
-    add("fix.dead-lettered", SymptomKind::skipped, kGroup, name, figures["dead_lettered"], CostRole::direct);
-  for (const auto& [name, lag] : result.lag)
-    add("fix.backlog", SymptomKind::lag, kGroup, name, lag.max_backlog, CostRole::place_of_wait);
-  for (const auto& [name, figures] : result.partitions) {
-    const Message partition{"fix.partition", {{"name", name}}};
-    values.push_back({"fix.no-leader", SymptomKind::outage, "", partition, figures.dead.count()});
-    values.push_back({"fix.under-min-isr", SymptomKind::outage, "", partition, figures.under_min_isr.count()});
-  }
-}
-
-// The figures from which the summary lists problems, those of its tables, and the totals of the run.
-std::vector<SummaryValue> summary_values(const Result& result) {
-  std::vector<SummaryValue> values;
-  for (const ProblemFigure& figure : problem_figures(result)) {
-    const std::string_view metric = figure.kind->metric;
-    const CostRole role = metric == "pause" || metric == "delivery_gap" ? CostRole::place_of_wait : CostRole::direct;
-    values.push_back({"problem." + std::string{metric}, figure.kind->kind, figure.client, figure.subject, figure.total,
-                      role, metric});
-  }
-  add_table_values(result, values);
-  const Message run{"name.run"};
-  for (std::size_t i = 0; i < kSymptomKinds; ++i) {
-    const auto kind = static_cast<SymptomKind>(i);
-    if (kind != SymptomKind::passed)
-      values.push_back({"total." + std::string{name(kind)}, kind, "", run, amount(result, kind, ""), CostRole::total});
-  }
-  values.push_back({"fix.unprocessed", SymptomKind::lag, "", run, unprocessed(result), CostRole::unprocessed});
-  return values;
-}
-
 bool finishes_later(const Result& before, const Result& after, const std::string& group) {
   const StartUpFigures* original = find_figures(before.start_ups, group);
   const StartUpFigures* changed = find_figures(after.start_ups, group);
@@ -109,21 +58,39 @@ bool finishes_later(const Result& before, const Result& after, const std::string
                            changed->time_to_processed.max.count()));
 }
 
-// Each measurement that is clearly worse.
+CostRole role_of(const FigureRow& row) {
+  if (row.harm == Harm::risk) return CostRole::minor;
+  const bool is_place = row.figure == Figure::pause || row.figure == Figure::pause_sum ||
+                        row.figure == Figure::delivery_gap || row.figure == Figure::peak_lag;
+  return is_place ? CostRole::place_of_wait : CostRole::direct;
+}
+
+// Each figure that is clearly worse, and each such total of the run.
 std::vector<SummaryValue> worse_values(const Result& before, const Result& after) {
-  std::map<std::string, std::int64_t> original;
-  for (const SummaryValue& figure : summary_values(before)) original[figure.key()] = figure.value;
-  std::vector<SummaryValue> worse;
-  for (SummaryValue& figure : summary_values(after)) {
-    figure.original = original[figure.key()];
-    const bool had_no_records = figure.kind == SymptomKind::latency && figure.original == 0;
+  std::vector<SummaryValue> worse, others;
+  for (const FigureChange& change : compare_figures(figure_values(before), figure_values(after)).changes) {
+    const FigureRow& row = row_of(change.after.figure);
+    const SummaryValue cost{row.harm == Harm::risk ? SymptomKind::errors : *row.why, change.before, change.after.amount,
+                            role_of(row), change.after};
     // A run without a settle phase always ends with some records in flight.
-    const bool in_flight = after.cut_off && figure.metric == "indeterminate" &&
-                           figure.value - figure.original <= after.total["sent"] / 100;
-    if (had_no_records || in_flight || !is_clearly_worse(figure.kind, figure.original, figure.value)) continue;
-    if (figure.role != CostRole::place_of_wait || finishes_later(before, after, figure.client))
-      worse.push_back(std::move(figure));
+    const bool in_flight =
+        after.cut_off && row.figure == Figure::indeterminate && cost.value - cost.original <= after.total["sent"] / 100;
+    // Such a figure repeats another one, or does no harm in this run.
+    const bool is_left_out =
+        (row.harm < Harm::wait || row.figure == Figure::max_time_to_processed) && !change.after.in_summary;
+    if (!change.is_worse() || in_flight || is_left_out) continue;
+    if (cost.role != CostRole::place_of_wait || finishes_later(before, after, change.after.client))
+      (row.is_problem() ? worse : others).push_back(cost);
   }
+  worse.insert(worse.end(), others.begin(), others.end());
+  const auto add = [&](SymptomKind kind, std::int64_t original, std::int64_t value, CostRole role) {
+    const bool had_no_records = kind == SymptomKind::latency && original == 0;
+    if (!had_no_records && is_clearly_worse(kind, original, value)) worse.push_back({kind, original, value, role});
+  };
+  for (std::size_t i = 0; i < kSymptomKinds; ++i)
+    if (const auto kind = static_cast<SymptomKind>(i); kind != SymptomKind::passed)
+      add(kind, amount(before, kind, ""), amount(after, kind, ""), CostRole::total);
+  add(SymptomKind::lag, unprocessed(before), unprocessed(after), CostRole::unprocessed);
   return worse;
 }
 
@@ -140,7 +107,7 @@ bool outweighs(const SummaryValue& cost, const Result& before, const Result& aft
   if (cost.role == CostRole::unprocessed)
     return severity != SymptomSeverity::loss && cost.value - cost.original > before.total["sent"] / 100;
   // Counts that are too high are no better than counts that are too low.
-  if (cost.metric == "overcounted") return is_wrong_count(symptom) && symptom.kind == SymptomKind::skipped;
+  if (cost.figure.figure == Figure::overcounted) return is_wrong_count(symptom) && symptom.kind == SymptomKind::skipped;
   if (!cost.is_total() || cost.kind == symptom.kind) return false;
   const bool doubles = cost.value > 2 * cost.original;
   // A change that prevents reordering or duplicates is no remedy if the group falls behind instead.
@@ -159,11 +126,12 @@ bool outweighs(const SummaryValue& cost, const Result& before, const Result& aft
 }
 
 Message cost_message(const SummaryValue& after) {
-  const Message statement =
-      after.is_total() ? Message{after.statement,
-                                 {{"of", after.subject.text()}, {"amount", amount_message(after.kind, after.value)}}}
-                       : Message{after.statement,
-                                 {{"client", after.subject}, {"count", after.value}, {"time", Duration{after.value}}}};
+  const Message run{"name.run"};
+  const Message statement = after.figure.figure != Figure::none ? ProblemFigure{after.figure}.statement()
+                            : after.is_total()
+                                ? Message{"total." + std::string{name(after.kind)},
+                                          {{"of", run.text()}, {"amount", amount_message(after.kind, after.value)}}}
+                                : Message{"fix.unprocessed", {{"client", run}, {"count", after.value}}};
   Message cost{"fix.cost", {{"statement", statement}}};
   if (after.original > 0)
     cost.set(is_time(after.kind) ? MessageArgument{"before", amount_message(after.kind, after.original)}
@@ -199,7 +167,7 @@ std::vector<Message> one_for_each_client(std::vector<SummaryValue> costs, const 
   order_costs(costs, after.total["sent"]);
   std::array<bool, kSymptomKinds> at_a_client{};
   for (const SummaryValue& cost : costs)
-    if (!cost.client.empty()) at_a_client.at(static_cast<std::size_t>(cost.kind)) = true;
+    if (!cost.figure.client.empty()) at_a_client.at(static_cast<std::size_t>(cost.kind)) = true;
   std::vector<Message> statements;
   std::set<std::string> stated;
   const auto add = [&](const std::string& client, const Message& statement) {
@@ -207,14 +175,15 @@ std::vector<Message> one_for_each_client(std::vector<SummaryValue> costs, const 
   };
   const auto is_delay = [](const SummaryValue& cost) { return severity_of(cost.kind) == SymptomSeverity::delay; };
   std::erase_if(costs, [&](const SummaryValue& cost) {
-    return cost.client.empty() &&
+    return cost.figure.client.empty() &&
            (at_a_client.at(static_cast<std::size_t>(cost.kind)) || (cost.is_total() && is_delay(cost)));
   });
-  for (std::size_t i = 0; i < costs.size() && !is_delay(costs[i]); ++i) add(costs[i].client, cost_message(costs[i]));
+  for (std::size_t i = 0; i < costs.size() && !is_delay(costs[i]); ++i)
+    add(costs[i].figure.client, cost_message(costs[i]));
   // For a producer that awaits each send, the rate says more than a latency.
   for (const auto& [name, figures] : after.records)
     add(without_instance(name), lower_rate(before, name, figures));
-  for (const SummaryValue& cost : costs) add(cost.client, cost_message(cost));
+  for (const SummaryValue& cost : costs) add(cost.figure.client, cost_message(cost));
   if (statements.size() <= kMostCosts) return statements;
   const std::size_t more = statements.size() - kMostCosts;
   statements.resize(kMostCosts);
@@ -225,12 +194,7 @@ std::vector<Message> one_for_each_client(std::vector<SummaryValue> costs, const 
 }  // namespace
 
 bool is_clearly_worse(SymptomKind kind, std::int64_t before, std::int64_t after) {
-  constexpr Duration kLatencyNoise = 2ms;
-  constexpr Duration kLongestWaitNoise = 250ms;
-  constexpr std::int64_t kLagNoise = 20;
-  std::int64_t noise = kind == SymptomKind::lag ? kLagNoise : 0;
-  if (is_time(kind)) noise = (kind == SymptomKind::latency ? kLatencyNoise : kLongestWaitNoise).count();
-  return after - before > std::max(noise, before / 4);
+  return is_clearly_worse(kind, is_time(kind), before, after);
 }
 
 std::int64_t largest_backlog(const Result& result) {

@@ -3,16 +3,17 @@
 #include <algorithm>
 #include <string>
 
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/model/mirror_spec.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// The first row that matches applies.
+// The metrics that are no figure, or that have several kinds. The first row that matches applies.
 const std::vector<MetricProblems>& metric_problem_rows() {
   using enum SymptomKind;
   static const std::vector<MetricProblems> kRows = {
-      {" lost at_risk unclean_elections fetched_and_lost ", {lost}},
+      {" unclean_elections ", {lost}},
       {" torn_transactions ", {lost, aborted}},
       {" failed lost_unacked not_taken indeterminate abandoned ", {failed, uncertain, outage}},
       {" acked sent stored ", {duplicated}, {failed, uncertain, errors, outage, blocked}},
@@ -24,18 +25,12 @@ const std::vector<MetricProblems>& metric_problem_rows() {
       {" errors retries ", {errors, failed, outage}},
       {" batch_splits ", {errors}},
       {" removed log_start ", {removed}, {retained}},
-      {" failed_in_log ", {uncertain}},
-      {" duplicated redelivered processed_again dead_lettered_again deduplicated refetched resent ", {duplicated}},
-      {" overcounted mirror_duplicates ", {duplicated}},
+      {" deduplicated ", {duplicated}},
       {" reordered out_of_order processed_out_of_order out_of_key_order ", {reordered, duplicated}},
-      {" undercounted ", {skipped}},
-      {" diverged differing ", {diverged}},
+      {" differing ", {diverged}},
       {" identical ", {diverged}, {diverged}},
-      {" split_keys ", {split}},
       {" skipped never_processed missed given_up archived unprocessed committed_early ", {skipped, passed}},
-      {" before_start deleted_before_start ", {passed}},
       {" not_mirrored ", {skipped, passed}, {}, {}, kMirrorName},
-      {" aborted_reads ", {aborted}},
       {" effects ", {skipped, duplicated}, {skipped, duplicated}, "once"},
       {" effects ", {skipped}, {}, "missing"},
       {" effects ", {duplicated}},
@@ -50,14 +45,14 @@ const std::vector<MetricProblems>& metric_problem_rows() {
        {skipped, passed, lost, failed, lag, outage, errors}},
       {" committed position ", {skipped}, {lag, errors}},
       {" high_watermark last_stable_offset ", {}, {outage, lost}},
-      {" lag stable_lag position_lag time_lag records_lag current_lag burrow unread backlog in_hand ", {lag}},
+      {" records_lag current_lag burrow in_hand ", {lag}},
       {" mirror_lag mirror_lag_time ", {lag}, {}, {}, kMirrorName},
       {" gap partition_gap unavailable dead offline unnoticed under_min_isr failover_time ", {outage, pause}},
       {" open_transactions held_for withheld restore_time ", {outage, pause}},
       {" blocked ", {blocked, outage}},
-      {" latency end_to_end first_delivery time_to_processed commit_wait ", {latency}},
+      {" commit_wait ", {latency}},
       {" throttled ", {latency, outage, lag}},
-      {" rebalance_pause partition_pause pause_part paused_partition_seconds ", {pause}},
+      {" pause_part ", {pause}},
       {" rebalances generation group_epoch moved poll_timeouts ", {pause}},
       {" members ", {}, {errors, pause}},
       {" adding removing ", {reassignment}},
@@ -93,7 +88,19 @@ const MetricProblems* problems_of_metric(std::string_view metric, std::span<cons
   for (const MetricProblems& row : metric_problem_rows())
     if (lists_metric(row.metrics, metric) && (row.word.empty() || std::count(words.begin(), words.end(), row.word) > 0))
       return &row;
-  return nullptr;
+  // Any other figure measures the kind of its row.
+  static const std::vector<MetricProblems> kOfKind = [] {
+    std::vector<MetricProblems> rows;
+    for (std::size_t kind = 0; kind < kSymptomKinds; ++kind) rows.push_back({"", {static_cast<SymptomKind>(kind)}});
+    return rows;
+  }();
+  const FigureRow* figure = measures_no_problem(metric) ? nullptr : figure_of_metric(metric);
+  return figure != nullptr && figure->why ? &kOfKind[static_cast<std::size_t>(*figure->why)] : nullptr;
+}
+
+const FigureRow* summary_figure(std::string_view metric) {
+  const std::vector<const Name*> rows = find_names(metric);
+  return rows.empty() || rows.front()->figure == Figure::none ? nullptr : &row_of(rows.front()->figure);
 }
 
 bool measures_no_problem(std::string_view metric) { return lists_metric(kMetricsWithoutProblem, metric); }

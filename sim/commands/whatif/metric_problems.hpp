@@ -20,6 +20,9 @@ struct MetricProblems {
 /// The row of a call whose arguments begin with these words. Null if the metric measures no problem.
 const MetricProblems* problems_of_metric(std::string_view metric, std::span<const std::string_view> words = {});
 
+/// The figure of a metric that reads the summary, or null. See figure_metrics().
+const FigureRow* summary_figure(std::string_view metric);
+
 /// Whether the metric is listed as one that measures no problem. Each metric is listed here or has a row, but not both.
 bool measures_no_problem(std::string_view metric);
 

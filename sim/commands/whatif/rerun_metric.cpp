@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/run/expect/condition.hpp"
@@ -19,44 +20,24 @@ struct MetricRow {
   FindingType finding{};  // the only type that the row applies to
 };
 
-// The rows of a kind are in the order of preference. One that does not fit the client is left out.
+// The counts of a kind come from the table of figures. These rows add the metrics that are no figure, and those that
+// measure a wait or a lag from the first fault on. The rows of a kind are in the order of preference, and one that does
+// not fit the client is left out.
 constexpr MetricRow kMetricRows[] = {
-    {SymptomKind::lost, "lost({c})"},
     {SymptomKind::lost, "not_mirrored()"},
-    {SymptomKind::failed, "failed({c})"},
-    {SymptomKind::failed, "not_taken({c})"},
     {SymptomKind::failed, "lost_unacked({c})"},
     {SymptomKind::removed, "removed({c})"},
-    {SymptomKind::passed, "before_start({c})"},
-    {SymptomKind::passed, "deleted_before_start({c})"},
-    {SymptomKind::skipped, "undercounted({c})", FindingType::undercounted},
-    {SymptomKind::skipped, "missed({c})", FindingType::missed},
-    {SymptomKind::skipped, "effects({c}, missing)"},
-    {SymptomKind::skipped, "skipped({c})"},
-    {SymptomKind::skipped, "never_processed({c})"},
-    {SymptomKind::skipped, "given_up({c})"},
     {SymptomKind::skipped, "not_mirrored()"},
     {SymptomKind::reordered, "out_of_order({c}, key)", FindingType::key_order},
     {SymptomKind::reordered, "out_of_order({c}, producer)", FindingType::producer_order},
-    {SymptomKind::reordered, "out_of_key_order({c})", FindingType::out_of_key_order},
-    {SymptomKind::reordered, "reordered({c})"},
-    {SymptomKind::reordered, "processed_out_of_order({c})"},
     {SymptomKind::reordered, "out_of_order({c})"},
-    {SymptomKind::uncertain, "failed_in_log({c})"},
-    {SymptomKind::duplicated, "overcounted({c})", FindingType::overcounted},
-    {SymptomKind::duplicated, "effects({c}, twice)"},
     {SymptomKind::duplicated, "aborted_reads({c}-group)", FindingType::from_aborted},
-    {SymptomKind::duplicated, "duplicated({c})"},
-    {SymptomKind::duplicated, "redelivered({c})"},
-    {SymptomKind::duplicated, "processed_again({c})"},
     {SymptomKind::duplicated, "mirror_duplicates()"},
-    {SymptomKind::aborted, "aborted_reads({c})"},
     {SymptomKind::errors, "exceptions({c}, {e})"},
     {SymptomKind::errors, "errors({c}, {e})"},
     {SymptomKind::errors, "batch_splits({c})"},
     {SymptomKind::errors, "exceptions({c})"},
     {SymptomKind::retained, "in_log({t})"},
-    {SymptomKind::split, "split_keys({c})"},
     {SymptomKind::diverged, "diverged()"},
 
     {SymptomKind::outage, "latency({c}, max)", FindingType::produce_max},
@@ -157,6 +138,22 @@ std::vector<std::string> candidates(const Scenario& scenario, const Result& resu
       symptom.kind == SymptomKind::outage && symptom.number == 0 && has_lost_only_writer(scenario, finding) &&
       is_valid(silence, scenario))
     found.push_back(silence);
+  const bool counts = !is_time(symptom.kind) && symptom.kind != SymptomKind::lag;
+  const bool has_own_row = finding.type() == FindingType::key_order || finding.type() == FindingType::producer_order;
+  for (const FigureRow& row : figure_rows()) {
+    // The records in flight at the end have not failed, so lost_unacked stands for those without a result.
+    if (!counts || has_own_row || row.why != symptom.kind || !row.is_problem() || row.figure == Figure::indeterminate)
+      continue;
+    // These figures are not the harm unless the finding is about them.
+    const bool is_special = row.figure == Figure::undercounted || row.figure == Figure::overcounted ||
+                            row.figure == Figure::missed || row.figure == Figure::out_of_key_order ||
+                            row.figure == Figure::unfounded;
+    const bool is_own = is_explained_by(row.figure, finding.type());
+    const bool comes_first = is_special || row.has_role(ClientRole::pipeline);
+    if (const std::string call = figure_call(row.figure, symptom.client);
+        (is_own || !is_special) && is_valid(call, scenario))
+      found.insert(comes_first ? found.begin() : found.end(), call);
+  }
   for (const MetricRow& row : kMetricRows) {
     if (row.kind != symptom.kind || (row.finding != FindingType::none && row.finding != finding.type())) continue;
     const std::string whole = expression_of(row, symptom, finding), scoped = whole + scope;

@@ -10,6 +10,7 @@
 #include "sim/analysis/causes/operations/store_counts.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/result/start_up.hpp"
+#include "sim/record/result/table/measurements.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -78,11 +79,11 @@ void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResu
   const auto by_producer = [](const Finding* finding) { return finding->type() == FindingType::producer_order; };
   const bool any_measured = std::any_of(findings.begin(), findings.end(), is_measured);
   if (any_measured) std::erase_if(findings, std::not_fn(is_measured));
-  const bool prefers_key = !any_measured || expected->text.find("key)") != std::string::npos;
+  const bool asks_for_delivery = expected != nullptr && selects_keys(*expected);
+  const bool prefers_key = !any_measured || asks_for_delivery;
   if (prefers_key && !std::all_of(findings.begin(), findings.end(), by_producer)) std::erase_if(findings, by_producer);
   // So do the order of delivery and the order of processing.
   const auto by_key = [](const Finding* finding) { return finding->type() == FindingType::key_order; };
-  const bool asks_for_delivery = expected != nullptr && expected->text.find("key)") != std::string::npos;
   const auto is_other = [&](const Finding* finding) { return by_key(finding) != asks_for_delivery; };
   if (!std::all_of(findings.begin(), findings.end(), is_other)) std::erase_if(findings, is_other);
 }
@@ -150,7 +151,7 @@ Selection largest_part(const Result& result, const Problem& problem) {
 }
 
 bool is_about_counts(const Problem& problem) {
-  return problem.metric == "overcounted" || problem.metric == "undercounted";
+  return problem.figure == Figure::overcounted || problem.figure == Figure::undercounted;
 }
 
 // The worst problem that the name of this kind stands for, or null.
@@ -164,15 +165,18 @@ const Problem* first_problem(const Result& result, SymptomKind kind, const std::
 Symptom with_listed_problem(const Result& result, Symptom symptom) {
   const Finding* finding = symptom.number == 0 ? select(result, symptom).finding : nullptr;
   for (const Problem& problem : result.problems)
-    if (finding != nullptr && problem.client == symptom.client && largest_part(result, problem).finding == finding)
+    if (finding != nullptr && problem.client == symptom.client && largest_part(result, problem).finding == finding) {
       symptom.problem = problem.statement.key();
+      symptom.figure = problem.figure;
+    }
   return symptom;
 }
 
 }  // namespace
 
 Symptom problem_symptom(const Result& result, const Problem& problem) {
-  Symptom symptom{.kind = problem.kind, .client = problem.client, .problem = problem.statement.key()};
+  Symptom symptom{
+      .kind = problem.kind, .client = problem.client, .problem = problem.statement.key(), .figure = problem.figure};
   const Finding* finding = largest_part(result, problem).finding;
   if (finding != nullptr && (problem.kind == SymptomKind::lag || problem.kind == SymptomKind::latency))
     symptom.scope = finding->scope;
@@ -195,7 +199,7 @@ std::string_view subject_name(const Symptom& symptom) {
 }
 
 std::string_view subject_to_ask(const Problem& problem) {
-  if (is_about_counts(problem)) return problem.metric;
+  if (is_about_counts(problem)) return id_of(problem.figure);
   return name(problem.kind == SymptomKind::passed ? SymptomKind::skipped : problem.kind);
 }
 
@@ -281,7 +285,7 @@ ParsedSubject read_subject(std::string_view text) {
     asked.record = std::string{text};
     return {asked, ""};
   }
-  const std::size_t colon = text.find(':');
+  const std::size_t colon = text.substr(0, text.find('(')).find(':');
   const std::string_view word = text.substr(0, colon);
   std::optional<std::size_t> occurrence;
   if (colon != std::string_view::npos) {
@@ -300,18 +304,25 @@ ParsedSubject read_subject(std::string_view text) {
   for (std::size_t i = 0; i < kSymptomKinds; ++i) {
     const auto kind = static_cast<SymptomKind>(i);
     if (kind == SymptomKind::passed) continue;  // `skipped` finds it
-    // The summary calls the duplicates of a group redelivered.
-    const bool is_alias = (word == "redelivered" && kind == SymptomKind::duplicated) ||
-                          (word == "missed" && kind == SymptomKind::skipped) ||
-                          (word == "throughput" && kind == SymptomKind::latency);
-    if (word != name(kind) && !is_alias) continue;
+    if (word != name(kind) && (word != "throughput" || kind != SymptomKind::latency)) continue;
     if (occurrence && kind != SymptomKind::outage && kind != SymptomKind::pause)
       return {asked, say("why.not-numbered")};
     asked.kind = kind;
     asked.number = occurrence.value_or(0);
     return {asked, ""};
   }
+  if (const FigureRow* row = find_figure(word)) {
+    const bool is_numbered = row->figure == Figure::outage || row->figure == Figure::pause;
+    if (occurrence && !is_numbered) return {asked, say("why.not-numbered")};
+    return {{.kind = row->why,
+             .number = occurrence.value_or(0),
+             .record = {},
+             .figure = occurrence ? Figure::none : row->figure},
+            ""};
+  }
   std::vector<std::string> words = subject_words();
+  for (const FigureRow& row : figure_rows())
+    if (row.is_problem()) words.emplace_back(row.name);
   words.insert(words.begin(), "expectation:1");
   return {asked, say("why.bad-subject", {{"subject", text}, {"hint", hint(text, words)}})};
 }
@@ -375,6 +386,39 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
     return Symptom{asked_kind, client.empty() ? without_instance(finding->client) : client, number};
   const Problem* listed = number == 0 ? first_problem(result, asked_kind, client) : nullptr;
   return listed == nullptr ? std::nullopt : std::optional{problem_symptom(result, *listed)};
+}
+
+std::optional<FigureValue> highest_value(const Result& result, Figure figure, const std::string& client) {
+  std::optional<FigureValue> highest;
+  for (FigureValue& value : figure_values(result))
+    if (id_of(value.figure) == id_of(figure) && (client.empty() || value.client == without_instance(client)) &&
+        (!highest || value.amount > highest->amount))
+      highest = std::move(value);
+  return highest;
+}
+
+std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const std::string& client) {
+  const FigureRow& row = row_of(figure);
+  const std::optional<FigureValue> value = highest_value(result, figure, client);
+  if (!row.why || !value || value->amount == 0 || row.figure == Figure::at_risk) return std::nullopt;
+  std::optional<Symptom> symptom;
+  for (const Problem& problem : result.problems)
+    if (problem.figure == value->figure && problem.client == value->client) symptom = problem_symptom(result, problem);
+  if (!symptom && row.section >= TableSection::lag) {
+    const std::string_view id = row.id;
+    const Scope scope = id.starts_with("max")       ? Scope::maximum
+                        : id.starts_with("p99")     ? Scope::p99
+                        : row.is_time()             ? Scope::median
+                        : row.kind == RowKind::peak ? Scope::end_of_traffic
+                                                    : Scope::end_of_run;
+    symptom = {
+        .kind = row.is_time() ? SymptomKind::latency : SymptomKind::lag, .client = value->client, .scope = scope};
+    if (select(result, *symptom).finding == nullptr) symptom.reset();
+  }
+  // A group counts the lost records that it has received, but their cause belongs to a producer.
+  if (!symptom) symptom = named_symptom(result, *row.why, 0, row.why == SymptomKind::lost ? "" : value->client);
+  if (symptom) symptom->figure = figure;
+  return symptom;
 }
 
 std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kind, const std::string& client) {

@@ -17,6 +17,9 @@ struct WhySubject {
   std::size_t expectation = 0;  // counted from 1; 0 if the subject is no expectation
   std::string record;           // as the user wrote it
   bool wrong_count = false;     // "overcounted" or "undercounted"; see is_wrong_count()
+  /// Set for the name or the label of a figure, unless that is also the name of `kind`. Without a `kind`, the figure
+  /// is no harm.
+  Figure figure = Figure::none;
 };
 struct ParsedSubject {
   WhySubject asked;
@@ -44,6 +47,7 @@ struct Symptom {
   std::int64_t baseline = 0;              // its value in the original run
   std::string problem{};  // the key of its statement in Result::problems; empty if it is not in that list
   std::vector<Finding> waits{};    // the client's outages and pauses that overlap the finding and have other causes
+  Figure figure = Figure::none;    // the one that the user named, or that of `problem`
   bool counts_processing = false;  // `metric` counts the records that are processed again, and not all redeliveries
 };
 
@@ -85,10 +89,18 @@ bool keeps_up(const Result& result, std::string_view group, std::int64_t lag);
 /// The symptom that an expectation measures. expectation_symptom.cpp defines this function.
 Symptom expectation_symptom(const Result& result, std::size_t expectation);
 
+/// Whether the expectation's metric has the argument `key`, as out_of_order(billing, key) has.
+bool selects_keys(const ExpectationResult& expected);
+
 /// The symptom that the user names. Returns nothing if it did not occur. `number` is as in WhySubject. An empty
 /// `client` means any client.
 std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
                                      const std::string& client);
+
+/// The highest value of a figure among the clients that match `client`. Returns nothing if the run lacks the figure.
+std::optional<FigureValue> highest_value(const Result& result, Figure figure, const std::string& client);
+/// The symptom behind that value. Returns nothing if the value is 0, or if the figure is no harm.
+std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const std::string& client);
 
 /// The wrong counts of the most affected pipeline that matches `client`. Returns nothing if there are none.
 std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kind, const std::string& client);

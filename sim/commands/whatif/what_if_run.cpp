@@ -45,8 +45,8 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   simulation.observe(nullptr);
   if (!simulation.over()) return {.result = {}, .unfinished = true};
   const View view = simulation.view();
-  const Verdict verdict = judge(view);
-  WhatIfRun run{make_result(simulation, verdict, evaluate_expectations(view, verdict), lag)};
+  Verdict verdict = judge(view);
+  WhatIfRun run{make_result(simulation, verdict, lag)};
   run.pauses = simulation.focus().pauses();
   if (symptom.metric.empty()) return run;
   const std::optional<std::int64_t> value = whole_number(run.result.shown.back());

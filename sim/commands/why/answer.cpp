@@ -113,6 +113,8 @@ Answer explain(const Result& result, Symptom symptom) {
   const Selection selection = select(result, symptom);
   const Finding* finding = selection.finding;
   answer.amount = amount(result, symptom);
+  if (symptom.figure != Figure::none) answer.figure = highest_value(result, symptom.figure, symptom.client);
+  if (symptom.figure != Figure::none && !answer.figure) answer.figure = highest_value(result, symptom.figure, "");
   if (finding != nullptr) {
     answer.finding = symptom.finding.emplace(*finding);
     symptom.waits = overlapping_waits(result, *finding);

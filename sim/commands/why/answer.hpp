@@ -14,6 +14,8 @@
 
 namespace kafkasim::sim {
 
+class JsonWriter;
+
 /// A further problem of the run, and the note that the answer prints for it.
 struct OtherProblem {
   Problem problem;
@@ -27,6 +29,8 @@ struct Answer {
   Symptom symptom;
   std::int64_t amount = 0;  // of the symptom: records, or nanoseconds
   Message headline;
+  std::optional<FigureValue> figure;           // the row of the summary that the symptom stands for
+  bool states_figure = false;                  // the user has named it, so the text begins with it
   Finding finding;                             // its `symptom` message is empty if there is no finding
   Finding stored_anyway;                       // of the failed records that are in the log; it may be empty too
   std::int64_t share = 0, total_affected = 0;  // see Selection
@@ -77,5 +81,7 @@ std::string reruns_text(const Answer& answer, std::size_t columns, bool all_chan
 /// Changes without effect take one line together, unless `all_changes` is set.
 std::string answer_text(const Answer& answer, std::size_t columns, bool all_changes = false);
 std::string answer_json(const Answer& answer);
+/// Writes the member `figure` of an answer.
+void write_figure(JsonWriter& json, const std::optional<FigureValue>& figure);
 
 }  // namespace kafkasim::sim

@@ -74,6 +74,15 @@ void write_remedy(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
 
 }  // namespace
 
+void write_figure(JsonWriter& json, const std::optional<FigureValue>& figure) {
+  if (!figure) return void(json.key("figure").null());
+  const FigureRow& row = row_of(figure->figure);
+  json.key("figure").record(
+      {{"metric", figure_call(row.figure, figure->client)},
+       {"label", row.label},
+       {"value", JsonText{row.is_time() ? seconds_text(Duration{figure->amount}) : std::to_string(figure->amount)}}});
+}
+
 std::string answer_json(const Answer& answer) {
   JsonWriter json;
   json.begin_object();
@@ -82,6 +91,7 @@ std::string answer_json(const Answer& answer) {
   if (!answer.caveat.empty()) json.field("caveat", answer.caveat);
   json.fields({{"harm", subject_name(answer.symptom)}, {"of", answer.symptom.client}});
   write_amount(json, "amount", answer.symptom.kind, answer.amount);
+  write_figure(json, answer.figure);
   json.field("metric", answer.symptom.metric);
   write_amount(json, "baseline", answer.symptom.kind, answer.symptom.baseline);
   json.field("cause", id_of(answer.finding.explanation.cause));

@@ -12,6 +12,8 @@ constexpr Template kProblemTemplates[] = {
     {"problem.of-share-group", "share group {name}"},
     {"problem.of-pipeline", "pipeline {name}"},
     {"problem.of-receivers", "consumer {name}"},
+    {"problem.of-queue", "queue {name}"},
+    {"problem.figure", "{label}[ ({client})]: {amount}"},
     {"problem.in-partition", "{partition}"},
     {"problem.in-partitions", "{count} of {of} partitions affected"},
     {"problem.worst-partition", "worst partition"},

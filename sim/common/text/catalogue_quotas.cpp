@@ -9,7 +9,6 @@ std::span<const Template> quota_templates() {
       {"wait.fetch_quota", "{peer} throttled {host} (consumer_byte_rate = {size}/s for {entity})"},
       {"wait.request_quota", "{peer} throttled {host} (request_percentage = {percentage} for {entity})"},
       {"split.throttled", "on average, a quota delayed a record by {time}"},
-      {"summary.row.latency.throttled", "throttled by a quota"},
       {"rule.quota-exceeded",
        "each broker measures the rate of a client that has a quota. Above the quota, it takes no requests from the "
        "client's connection until the rate is back at the quota"},

@@ -76,8 +76,6 @@ std::span<const Template> share_templates() {
       {"story.share.archived",
        "share group {group} archives {count:record} of {partition} that it has processed[, until {until}]"},
       {"story.acknowledge", "{hosts} {does} with {type}[ for {partitions}][ for {offsets}]"},
-      {"summary.row.acquired", "still acquired at the end"},
-      {"summary.row.archived", "archived, not accepted"},
       {"summary.note.no-start-offset", "the lag is undefined without a start offset"},
       {"summary.pending.share.not-joined", "consumer {consumer} has not joined its share group"},
       {"summary.pending.share.acknowledgements", "consumer {consumer} has acknowledgements in flight"},

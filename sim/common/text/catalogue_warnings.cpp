@@ -61,6 +61,8 @@ constexpr Template kWarningTemplates[] = {
     {"warning.form.statistic", "'{scope}' has no effect here, because {metric} is one statistic of the whole run"},
     {"warning.form.until-entry", "'{text}' checks only the time before its timeline entry"},
     {"warning.expectation", "'{text}' passes, but {difference}"},
+    {"warning.shown", "'{text}' shows 0, but {difference}"},
+    {"warning.only.one-way", "{metric}() counts only one of the ways in which a group can miss records"},
     {"warning.only.topics", "{metric}() without an argument leaves out queues"},
     {"warning.only.log", "{metric}() looks only at the log, and not at the consumers"},
     {"warning.only.partition-log", "{metric}() looks only at the log of each partition, and not at the consumers"},
@@ -115,6 +117,7 @@ constexpr Template kWarningTemplates[] = {
     {"warning.advice.top-level", "for the rest of the run, use the top-level 'expect' with the scope 'after TIME'"},
     {"warning.advice.range", "for a part of the run, write 'during ID' or 'from TIME to TIME'"},
     {"warning.advice.each-record", "to check each record, write '{form}'; for a part of the run, use 'during ID'"},
+    {"warning.advice.shown", "you may mean '{form}'[, which is {value}]"},
     {"warning.advice.form", "you may mean '{form}'[, which fails with {value}]"},
 
     // Output.

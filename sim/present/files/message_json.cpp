@@ -103,7 +103,7 @@ void write_problem(JsonWriter& json, const Result& result, const Problem& proble
   };
   const auto time = [](Instant at) { return JsonText{at == kNever ? "null" : seconds_text(at - kStart)}; };
   json.begin_object();
-  json.fields({{"metric", JsonScalar::or_null(problem.metric)},
+  json.fields({{"metric", JsonScalar::or_null(id_of(problem.figure))},
                {"kind", name(problem.kind)},
                {"client", JsonScalar::or_null(problem.client)},
                {"text", problem.statement.sentence()},
@@ -133,7 +133,7 @@ void write_incident(JsonWriter& json, const Incident& incident) {
   });
   json.key("figures").list(incident.figures, [&](const IncidentFigure& figure) {
     json.begin_object(true);
-    json.fields({{"metric", metric_of(figure.measure)},
+    json.fields({{"metric", id_of(figure_of(figure.measure))},
                  {"client", figure.client},
                  {"longest_s", JsonText{seconds_text(figure.time)}},
                  {"from_s", time(figure.longest.begin)},
@@ -147,7 +147,7 @@ void write_incident(JsonWriter& json, const Incident& incident) {
     json.end_object();
   });
   json.key("waits").list(incident.waits, [&](const ExplainedWait& wait) {
-    json.record({{"metric", metric_of(wait.measure)},
+    json.record({{"metric", id_of(figure_of(wait.measure))},
                  {"of", wait.finding.client},
                  {"from_s", time(wait.span.begin)},
                  {"to_s", time(wait.span.end)},

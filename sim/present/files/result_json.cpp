@@ -33,29 +33,29 @@ struct JsonSubject {
 };
 
 // Adds the figures to the open object.
-void write_values(JsonWriter& json, std::span<const FigureRow> rows,
-                  std::span<const std::optional<std::int64_t>> values, JsonSubject subject) {
+void write_values(JsonWriter& json, std::span<const FieldRow> rows, std::span<const std::optional<std::int64_t>> values,
+                  JsonSubject subject) {
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const FigureRow& row = rows[i];
+    const FieldRow& row = rows[i];
     if (row.json == InJson::never || (row.json == InJson::if_share_group && !subject.share_group)) continue;
     const std::int64_t value = values[i].value_or(0);
     if ((row.json == InJson::if_simulated && subject.real) || (row.json == InJson::or_null && !values[i]))
       json.field(row.key, nullptr);
-    else if (row.unit == FigureUnit::duration)
+    else if (row.unit == FieldUnit::duration)
       json.field(row.key, in_seconds(Duration{value}));
-    else if (row.unit == FigureUnit::flag)
+    else if (row.unit == FieldUnit::flag)
       json.field(row.key, value != 0);
     else
       json.field(row.key, value);
   }
 }
 
-template <const auto& Table>
+template <const FieldTable& Table>
 void write_figures(JsonWriter& json, const Figures<Table>& figures, JsonSubject subject = {}) {
   write_values(json, Table, figures.values, subject);
 }
 
-template <const auto& Table>
+template <const FieldTable& Table>
 void write_object(JsonWriter& json, const Figures<Table>& figures, bool flat = false, JsonSubject subject = {}) {
   json.begin_object(flat);
   write_figures(json, figures, subject);
@@ -102,16 +102,19 @@ void write_measurements(JsonWriter& json, const Result& result) {
     json.begin_object(true);
     json.fields({{"section", name(row.type->section)},
                  {"name", row.name()},
-                 {"label", row.label().text()},
+                 {"label", row.label()},
                  {"role", text_or_null(name(row.role))},
-                 {"client", text_or_null(row.client)}});
+                 {"client", text_or_null(row.client)},
+                 {"metric", text_or_null(row.type->is_metric ? figure_call(row.type->figure, row.client) : "")},
+                 {"harm", text_or_null(name(row.type->harm))},
+                 {"in_summary", row.level == RowLevel::table}});
     typed_value(json.key("value"), row.value);
     json.field("unit", text_or_null(json_unit(row.dimension())));
     json.end_object();
   });
   json.key("measurement_notes").list(rows, [&](const Measurement& row) {
     if (row.type->kind == RowKind::note)
-      json.record({{"name", row.name()}, {"client", text_or_null(row.client)}, {"text", row.label().text()}});
+      json.record({{"name", row.name()}, {"client", text_or_null(row.client)}, {"text", row.label()}});
   });
 }
 

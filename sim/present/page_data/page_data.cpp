@@ -118,7 +118,7 @@ void write_problems(JsonWriter& json, const Result& result) {
   for (std::size_t i = 0; i < std::min(result.problems.size(), kMaxProblems); ++i) {
     const Problem& problem = result.problems[i];
     json.begin_object();
-    json.fields({{"metric", problem.metric},
+    json.fields({{"metric", id_of(problem.figure)},
                  {"harm", name(problem.kind)},
                  {"of", problem.client},
                  {"text", labelled_statement(problem).sentence()},
@@ -150,7 +150,7 @@ void write_real_groups(JsonWriter& json, const Result& result) {
     if (row.role != ClientRole::real_group || row.level != RowLevel::table || row.type->kind == RowKind::note) continue;
     const Value& value = row.value;
     json.record({{"group", row.client},
-                 {"label", row.label().text()},
+                 {"label", row.label()},
                  {"value", value.is_none()                       ? say("summary.not-measured")
                            : value.kind == Value::Kind::duration ? short_duration(Duration{value.number})
                                                                  : grouped(value.number)},

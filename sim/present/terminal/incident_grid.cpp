@@ -64,7 +64,7 @@ class IncidentGrid {
 
   // Only the first figure of a client has the rows on its partitions and episodes.
   void add(const IncidentFigure& like, bool is_first) {
-    const std::string metric{metric_of(like.measure)};
+    const std::string metric{id_of(figure_of(like.measure))};
     IncidentRow times, counts, episodes;
     std::set<std::string> names;
     bool has_several = false, repeats = false, has_same_names = true;

@@ -121,7 +121,7 @@ void add_client_sentences(const Incident& incident, const Message& client, bool 
     const bool begins_period = std::exchange(follows_other, is_other) || is_other;
     if (begins_period && wait.finding.explanation.find(StepKind::delayed_record) == nullptr)
       sentences.push_back(
-          {"incident.further." + std::string{metric_of(wait.measure)},
+          {"incident.further." + std::string{id_of(figure_of(wait.measure))},
            {{"partition", wait.partition}, {"from", wait.span.begin}, {"time", wait.span.end - wait.span.begin}}});
     if (begins_period) first = sentences.size();
     merge_by_time(sentences, first, wait);

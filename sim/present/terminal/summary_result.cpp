@@ -26,7 +26,7 @@ struct ResultEntry {
 
 // Variants share the entry of a wait that has the same states, if their times differ by at most a fifth.
 std::string sharing_key(const Problem& problem, const std::vector<std::string>& details) {
-  if (problem.metric.empty() || !is_time(problem.kind)) return problem.statement.text() + joined(details);
+  if (problem.figure == Figure::none || !is_time(problem.kind)) return problem.statement.text() + joined(details);
   std::string key = Message{problem.statement}.set({"time", "-"}).text();
   for (const ProblemPart& part : problem.parts) key += clauses(part.reasons).key();
   return key;

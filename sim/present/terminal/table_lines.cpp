@@ -21,7 +21,8 @@ ClientSide side_of_role(ClientRole role) {
   if (role == none) return ClientSide::none;
   if (role == pipeline) return ClientSide::pipeline;
   if (role == queue) return ClientSide::queue;
-  return role == producer || role == group_producers || role == application ? ClientSide::writer : ClientSide::reader;
+  return role == producer || role == group_producers || role == application || role == sender ? ClientSide::writer
+                                                                                              : ClientSide::reader;
 }
 
 struct ClientCells {
@@ -31,7 +32,7 @@ struct ClientCells {
 };
 
 struct CollectedRow {
-  const MeasurementType* type;
+  const FigureRow* type;
   ClientSide side;
   std::string label;
   std::vector<ClientCells> clients{};
@@ -93,9 +94,9 @@ class TableLines {
   void collect(const Measurement& measurement, std::size_t run) {
     const ClientSide side = side_of_role(measurement.role);
     const std::string side_key = std::to_string(static_cast<int>(side));
-    const std::string key = side_key + measurement.type->label + " " + measurement.name();
+    const std::string key = side_key + std::string{measurement.type->name} + " " + measurement.qualifier;
     const auto [row_place, is_new_row] = places_.try_emplace(key, rows_.size());
-    if (is_new_row) rows_.push_back({measurement.type, side, printable_line(measurement.label().text())});
+    if (is_new_row) rows_.push_back({measurement.type, side, printable_line(measurement.label())});
     std::vector<ClientCells>& clients = rows_[row_place->second].clients;
     const std::string client = measurement.role == ClientRole::group_producers
                                    ? say("summary.client.group-producers", {{"name", measurement.client}})

@@ -7,9 +7,10 @@
 
 namespace kafkasim::sim {
 
-std::string_view metric_of(WaitMeasure measure) {
-  static constexpr std::string_view kMetrics[] = {"outage", "max_latency", "pause", "max_end_to_end", "delivery_gap"};
-  return kMetrics[static_cast<std::size_t>(measure)];
+Figure figure_of(WaitMeasure measure) {
+  static constexpr Figure kFigures[] = {Figure::outage, Figure::max_latency, Figure::pause, Figure::max_end_to_end,
+                                        Figure::delivery_gap};
+  return kFigures[static_cast<std::size_t>(measure)];
 }
 
 Instant ExplainedWait::first_told() const {

@@ -17,7 +17,7 @@ namespace kafkasim::sim {
 enum class WaitMeasure : std::uint8_t { write_outage, acknowledgement, pause, delivery, delivery_gap };
 
 /// The Problem::metric that has the maximum of this measure over the run.
-std::string_view metric_of(WaitMeasure measure);
+Figure figure_of(WaitMeasure measure);
 
 /// The longest wait of one partition.
 struct PartitionWait {

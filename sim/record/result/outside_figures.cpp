@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/record/result/figure_reader.hpp"
+#include "sim/record/result/field_reader.hpp"
 #include "sim/run/check/outside.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -157,7 +157,7 @@ void add_outside_figures(const View& view, const Verdict& verdict, const RealLag
   const OutsideHistory* history = view.outside();
   if (history == nullptr) return;
   auto outside = std::make_shared<OutsideFigures>();
-  const FigureReader applications{figure_table::kApplication, {"application", "R"}};
+  const FieldReader applications{result_fields::kApplication, {"application", "R"}};
   for (const auto& [host, application] : history->applications) {
     Subject subject;
     subject.producers = {view.history().host_name(host)};
@@ -167,7 +167,7 @@ void add_outside_figures(const View& view, const Verdict& verdict, const RealLag
     add_topic_figures(view, verdict, host, figures);
     outside->applications.emplace_back(subject.producers.front(), std::move(figures));
   }
-  const FigureReader groups{figure_table::kRealGroup, {"real_group"}};
+  const FieldReader groups{result_fields::kRealGroup, {"real_group"}};
   for (const auto& [id, group] : history->groups) {
     Subject subject;
     subject.group = view.names().group(id);

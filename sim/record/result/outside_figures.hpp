@@ -14,19 +14,19 @@ namespace kafkasim::sim {
 
 class View;
 
-struct OutsideGroupFigures : Figures<figure_table::kRealGroup> {
+struct OutsideGroupFigures : Figures<result_fields::kRealGroup> {
   bool has_joined = false;  // it had a rebalance
   RealLagPeak peak{};
   /// The records that it has processed again, or else those that it has fetched again.
   std::int64_t repeats() const { return known("processed_again").value_or((*this)["refetched"]); }
 };
 
-struct OutputFigures : Figures<figure_table::kOutput> {
+struct OutputFigures : Figures<result_fields::kOutput> {
   std::vector<std::string> acks;
   std::vector<OutsideWords> words;
 };
 
-struct OutsideApplicationFigures : Figures<figure_table::kApplication> {
+struct OutsideApplicationFigures : Figures<result_fields::kApplication> {
   std::vector<std::string> topics;  // those that it has written to
   std::vector<std::string> acks, libraries, groups;
   Named<OutputFigures> outputs;                                        // by topic; it is empty if there are many

@@ -21,9 +21,8 @@ struct ProblemPart {
 };
 
 struct Problem {
-  /// The figure that gives `total`, such as "lost" or "max_end_to_end". It is empty for a problem that no figure
-  /// measures, such as an exception.
-  std::string_view metric;
+  /// The figure that gives `total`. It is `none` for a problem that no figure measures, such as an exception.
+  Figure figure = Figure::none;
   SymptomKind kind = SymptomKind::lost;
   std::string client;      // with all its instances
   std::int64_t total = 0;  // records, or nanoseconds if is_time(kind)

@@ -7,12 +7,13 @@
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/bottleneck.hpp"
 #include "sim/record/result/coverage.hpp"
-#include "sim/record/result/figure_reader.hpp"
+#include "sim/record/result/field_reader.hpp"
 #include "sim/record/result/incident.hpp"
 #include "sim/record/result/lost_deliveries.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/share_figures.hpp"
 #include "sim/record/result/start_up.hpp"
+#include "sim/record/result/table/measurements.hpp"
 #include "sim/record/result/warnings/entry_report.hpp"
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/check/failover.hpp"
@@ -167,8 +168,8 @@ class Filler {
   }
 
   void groups() {
-    const FigureReader groups{figure_table::kGroup, {"G", "consumer"}},
-        share_groups{figure_table::kGroup, {"share_group", "G", "consumer"}};
+    const FieldReader groups{result_fields::kGroup, {"G", "consumer"}},
+        share_groups{result_fields::kGroup, {"share_group", "G", "consumer"}};
     for (const GroupSpec& spec : view_.scenario().consumers) {
       const GroupHistory* history = view_.history().group(spec.name);
       if (history == nullptr) continue;
@@ -196,7 +197,7 @@ class Filler {
   void mirror() {
     if (view_.mirror() == nullptr) return;
     MirrorFigures& all = result_.mirror.emplace();
-    FigureReader{figure_table::kMirror, {"tp"}}.read(view_, verdict_, {}, all.values);
+    FieldReader{result_fields::kMirror, {"tp"}}.read(view_, verdict_, {}, all.values);
     for (const auto& [tp, partition] : view_.mirror()->partitions)
       all.deleted += mirror_counts(view_, tp).deleted.size();
   }
@@ -210,7 +211,7 @@ class Filler {
   }
 
   void effects() {
-    const FigureReader pipelines{figure_table::kPipeline, {"pipeline"}};
+    const FieldReader pipelines{result_fields::kPipeline, {"pipeline"}};
     for (const auto& [pipeline, of] : verdict_.pipelines) {
       Subject subject;
       subject.process = pipeline;
@@ -235,8 +236,8 @@ class Filler {
     const Scenario& scenario = view_.scenario();
     const QueueSystems& systems = view_.queues();
     if (systems.servers.empty()) return;
-    const FigureReader senders{figure_table::kSender, {"sender"}}, receivers{figure_table::kReceivers, {"receivers"}},
-        queues{figure_table::kQueue, {"queue"}};
+    const FieldReader senders{result_fields::kSender, {"sender"}}, receivers{result_fields::kReceivers, {"receivers"}},
+        queues{result_fields::kQueue, {"queue"}};
     for (std::size_t i = 0; i < systems.senders.size(); ++i) {
       SenderFigures& figures = result_.senders.emplace_back(scenario.senders[i].name, SenderFigures{}).second;
       senders.read(view_, verdict_, numbered_subject(i), figures.values);
@@ -405,7 +406,7 @@ class Filler {
   View view_;
   const Verdict& verdict_;
   Result& result_;
-  FigureReader producers_{figure_table::kProducer, {"R", "P"}};
+  FieldReader producers_{result_fields::kProducer, {"R", "P"}};
   const Name *dead_ = find_names("dead").front(), *unnoticed_ = find_names("unnoticed").front();
 };
 
@@ -427,7 +428,7 @@ bool has_broker_fault(const View& view) {
 void RecordFigures::add(const RecordFigures& other) {
   for (std::size_t row = 0; row < values.size(); ++row) {
     const std::int64_t own = values[row].value_or(0), added = other.values[row].value_or(0);
-    values[row] = kRows[row].unit == FigureUnit::duration ? std::max(own, added) : own + added;
+    values[row] = kRows[row].unit == FieldUnit::duration ? std::max(own, added) : own + added;
   }
   for (const auto& [name, count] : other.errors) errors[name] += count;
   for (const auto& [name, count] : other.exceptions) exceptions[name] += count;
@@ -475,8 +476,7 @@ Message describe_control_plane(const ClusterSpec& cluster) {
   return {cluster.combined ? "name.mode.combined" : "name.mode.controllers", {{"count", cluster.controllers}}};
 }
 
-Result make_result(const Simulation& simulation, const Verdict& verdict, const std::vector<Outcome>& outcomes,
-                   LagMeter& lag) {
+Result measure_run(const Simulation& simulation, const Verdict& verdict, LagMeter& lag) {
   const View view = simulation.view();
   const Scenario& scenario = view.scenario();
   Result result;
@@ -496,9 +496,6 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   result.fingerprint = outcome_fingerprint(simulation.fingerprint(), view, verdict);
   result.events_fingerprint = simulation.fingerprint().hex();
   Filler filler{simulation, verdict, result};
-  filler.expectations(outcomes);
-  filler.shown();
-  filler.asked();
   filler.timeline();
   filler.records();
   filler.applications();
@@ -521,6 +518,19 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   result.simulated = simulation.now() - kStart;
   result.skipped = simulation.world().skipped;
   add_alert_figures(view, result);
+  return result;
+}
+
+Result make_result(const Simulation& simulation, Verdict& verdict, LagMeter& lag) {
+  Result result = measure_run(simulation, verdict, lag);
+  const Scenario& scenario = simulation.view().scenario();
+  if (!scenario.expect.empty() || !scenario.show.empty() || !scenario.ask.empty())
+    for (Measurement& row : measurements_of(result))
+      if (row.type->is_metric) verdict.figures[figure_key(row.type->figure, row.client)] = std::move(row.value);
+  Filler filler{simulation, verdict, result};
+  filler.expectations(evaluate_expectations(simulation.view(), verdict));
+  filler.shown();
+  filler.asked();
   return result;
 }
 

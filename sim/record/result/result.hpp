@@ -14,17 +14,17 @@
 #include "core/base/special_members.hpp"
 #include "core/base/time.hpp"
 #include "sim/record/recorder/lag_meter.hpp"
-#include "sim/record/result/figure_table.hpp"
 #include "sim/record/result/finding.hpp"
 #include "sim/record/result/problem.hpp"
 #include "sim/record/result/reaction.hpp"
+#include "sim/record/result/result_fields.hpp"
 #include "sim/record/result/story_line.hpp"
 #include "sim/record/result/warnings/run_warning.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/evaluate.hpp"
+#include "sim/run/figures/dimension.hpp"
 #include "sim/run/history/latency_split.hpp"
 #include "sim/run/history/pause_parts.hpp"
-#include "sim/run/metrics/dimension.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -98,7 +98,7 @@ struct EntryResult {
   EntryOutcome outcome = EntryOutcome::applied;
 };
 
-struct RecordFigures : Figures<figure_table::kProducer> {
+struct RecordFigures : Figures<result_fields::kProducer> {
   std::map<std::string, std::int64_t> errors, exceptions;
   // Not in the document:
   std::int64_t uncertain = 0;  // see RecordVerdict
@@ -114,7 +114,7 @@ struct RecordFigures : Figures<figure_table::kProducer> {
   void add(const RecordFigures& other);
 };
 
-struct DeliveryFigures : Figures<figure_table::kGroup> {
+struct DeliveryFigures : Figures<result_fields::kGroup> {
   bool share = false;  // of a share group
   // Not in the document:
   bool has_several_partitions = false;
@@ -132,18 +132,18 @@ struct AffectedInputFigures {
   Instant at = kNever;              // of the fault
 };
 
-struct EffectFigures : Figures<figure_table::kPipeline> {
+struct EffectFigures : Figures<result_fields::kPipeline> {
   std::vector<AffectedInputFigures> affected{};  // of those with another effect than one; known with the story
   std::string group{};                           // of its consumers; not in the document
 };
 
-using SenderFigures = Figures<figure_table::kSender>;
+using SenderFigures = Figures<result_fields::kSender>;
 
-struct ReceiverFigures : Figures<figure_table::kReceivers> {
+struct ReceiverFigures : Figures<result_fields::kReceivers> {
   bool keyed = false;  // their messages have keys, whose order can be lost; not in the document
 };
 
-using QueueFigures = Figures<figure_table::kQueue>;
+using QueueFigures = Figures<result_fields::kQueue>;
 
 struct LatencyFigures {
   std::int64_t count = 0;
@@ -196,7 +196,7 @@ struct StartUpFigures {
 using SplitFigures = std::array<LatencyFigures, kLatencyParts>;
 
 /// Of all mirrored partitions.
-struct MirrorFigures : Figures<figure_table::kMirror> {
+struct MirrorFigures : Figures<result_fields::kMirror> {
   std::int64_t deleted = 0;  // of not_mirrored: not by compaction; not in the document
 };
 
@@ -364,9 +364,10 @@ struct Result {
 /// "3 controllers", "3 combined nodes" or "ZooKeeper mode". Empty for one dedicated KRaft controller.
 Message describe_control_plane(const ClusterSpec& cluster);
 
-/// Of a run that is over.
-Result make_result(const Simulation& simulation, const Verdict& verdict, const std::vector<Outcome>& outcomes,
-                   LagMeter& lag);
+/// The figures of a run that is over, without the scenario's expectations, questions and lines of `show`.
+Result measure_run(const Simulation& simulation, const Verdict& verdict, LagMeter& lag);
+/// The same with them. It adds the figures to `verdict`, so that expressions can use them.
+Result make_result(const Simulation& simulation, Verdict& verdict, LagMeter& lag);
 
 /// Places of the answers to a question that all variants bear out which have a say in it: of a good question one.
 std::vector<std::size_t> right_answers(const std::vector<Result>& variants, std::size_t question);

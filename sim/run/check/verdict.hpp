@@ -17,6 +17,7 @@
 #include "sim/run/history/interval_set.hpp"
 #include "sim/run/net/topology.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/expression/value.hpp"
 
 namespace kafkasim::sim {
 
@@ -110,6 +111,8 @@ struct Verdict {
   std::vector<MisplacedRecords> misplaced;
   /// When the count of each anomaly grew, by its id.
   std::map<std::string, DatedCount, std::less<>> anomaly_dates;
+  /// The figures of the summary, by figure_key(). make_result() adds them if the scenario has something to evaluate.
+  std::map<std::string, Value> figures;
 };
 
 Verdict judge(const View& view);

@@ -92,11 +92,19 @@ bool varies(const Term& term) {
   return found;
 }
 
+std::string whole_run_problem(const Term& figure) {
+  const FigureRow& row = row_of(figure.name.name->figure);
+  const std::string_view other =
+      row.source.name.empty() ? row.related.substr(0, row.related.find(' ')) : row.source.name;
+  return figure.key + " is a figure of the whole run; use it in the top-level 'expect' or 'show' without a time scope" +
+         (other.empty() ? "" : ", or use the metric " + std::string{other});
+}
+
 class Compiler {
  public:
-  /// `shown`: a value is wanted, no condition.
-  Compiler(const Scenario& scenario, const Place& place, std::vector<ParseError>& warnings, bool shown)
-      : scenario_{scenario}, place_{place}, warnings_{warnings}, shown_{shown} {}
+  /// `shown`: a value is wanted, no condition. `sampled`: it is evaluated during the run.
+  Compiler(const Scenario& scenario, const Place& place, std::vector<ParseError>& warnings, bool shown, bool sampled)
+      : scenario_{scenario}, place_{place}, warnings_{warnings}, shown_{shown}, sampled_{sampled} {}
 
   CompiledLine compile(const Line& line) {
     CompiledLine result;
@@ -105,15 +113,18 @@ class Compiler {
     result.scope = line.scope;
     if (!line.scope.id.empty()) result.entry = entry(line.scope.id, line.scope.id_time);
     if (!line.scope.to.empty()) result.to = entry(line.scope.to, line.scope.to_time);
-    each_name(result.test, false, [&](const Term& node, bool) {
-      result.domains |= node.name.name->domains;
-      result.final = result.final || node.name.name->measure == Measure::final;
-      const bool part = node.name.name->name == "latency" && node.name.subject.number;  // of the way, kept as a sum
-      if (part_of_run(line.scope.kind) && node.name.name->measure == Measure::statistic &&
-          (part || node.name.name->within == nullptr))
-        warnings_.push_back(
-            {line.comparison.left.column, node.key + " is measured only over the whole run, not over a part of it"});
-    });
+    each_name(
+        result.test, sampled_ || line.scope.kind != TimeScope::Kind::plain, [&](const Term& node, bool over_time) {
+          if (over_time && node.name.name->figure != Figure::none)
+            throw Mistake{{line.comparison.left.column, whole_run_problem(node)}};
+          result.domains |= node.name.name->domains;
+          result.final = result.final || node.name.name->measure == Measure::final;
+          const bool part = node.name.name->name == "latency" && node.name.subject.number;  // of the way, kept as a sum
+          if (part_of_run(line.scope.kind) && node.name.name->measure == Measure::statistic &&
+              (part || node.name.name->within == nullptr))
+            warnings_.push_back({line.comparison.left.column,
+                                 node.key + " is measured only over the whole run, not over a part of it"});
+        });
     return result;
   }
 
@@ -230,7 +241,7 @@ class Compiler {
   const Scenario& scenario_;
   const Place& place_;
   std::vector<ParseError>& warnings_;
-  bool shown_;
+  bool shown_, sampled_;
 };
 
 bool uses_faulty_name(const std::string& text, const InvalidDefinitions& faulty) {
@@ -256,7 +267,8 @@ Condition compiled(const std::string& text, const Place& place, const Scenario& 
   if (line) {
     try {
       std::vector<ParseError> warnings;
-      auto made = std::make_shared<CompiledLine>(Compiler{scenario, place, warnings, shown}.compile(*line));
+      auto made =
+          std::make_shared<CompiledLine>(Compiler{scenario, place, warnings, shown, in_timeline}.compile(*line));
       made->place = place;
       for (const ParseError& warning : warnings) report(Diagnostic::Severity::warning, warning);
       // The scope makes the run keep the history from which the curve is computed at its end.

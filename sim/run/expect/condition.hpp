@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/run/metrics/dimension.hpp"
+#include "sim/run/figures/dimension.hpp"
 #include "sim/run/world/domains.hpp"
 #include "sim/scenario/expression/value.hpp"
 #include "sim/scenario/model/scenario.hpp"

@@ -6,7 +6,7 @@
 
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/condition.hpp"
-#include "sim/run/metrics/dimension.hpp"
+#include "sim/run/figures/dimension.hpp"
 #include "sim/scenario/expression/value.hpp"
 
 namespace kafkasim::sim {

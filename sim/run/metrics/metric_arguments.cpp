@@ -11,6 +11,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/call_outcomes.hpp"
+#include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/monitoring_spec.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
@@ -41,19 +42,6 @@ constexpr std::string_view kAnomalies[] = {"lost-write",
                                            "G-single",
                                            "G-nonadjacent",
                                            "G2"};
-
-std::vector<std::string_view> split(std::string_view text, char at) {
-  std::vector<std::string_view> parts;
-  while (true) {
-    const std::size_t end = text.find(at);
-    std::string_view part = text.substr(0, end);
-    while (!part.empty() && part.front() == ' ') part.remove_prefix(1);
-    while (!part.empty() && part.back() == ' ') part.remove_suffix(1);
-    if (!part.empty()) parts.push_back(part);
-    if (end == std::string_view::npos) return parts;
-    text.remove_prefix(end + 1);
-  }
-}
 
 int count_of(const TopicSpec& topic) {
   return topic.assignment.empty() ? topic.partitions : static_cast<int>(topic.assignment.size());
@@ -290,7 +278,7 @@ bool fits(const Expression& call, std::string_view signature, const Scenario& sc
           std::size_t& bad) {
   Binder binder{scenario, {}};
   std::size_t given = 0;
-  for (std::string_view kind : split(signature, ',')) {
+  for (std::string_view kind : split_signature(signature, ',')) {
     const bool optional = kind.back() == '?';
     if (optional) kind.remove_suffix(1);
     if (given == call.arguments.size()) {
@@ -378,7 +366,7 @@ std::string placeholder(std::string_view kind) {
 }
 
 std::vector<std::string_view> signatures_of(const Name& row) {
-  return row.signature.empty() ? std::vector<std::string_view>{""} : split(row.signature, '|');
+  return row.signature.empty() ? std::vector<std::string_view>{""} : split_signature(row.signature, '|');
 }
 
 // For a topic with a single partition, these give that partition's value instead of a list.
@@ -402,13 +390,37 @@ std::string statistic_hint(const Expression& call) {
   return "; write " + text + statistic + ")";
 }
 
+std::optional<BoundName> bind_figure(const Expression& call, const Scenario& scenario, const Name& row, Subject subject,
+                                     ParseError& error) {
+  const std::string client =
+      call.arguments.empty() ? "" : Binder{scenario, {}}.own_name(call.arguments.front().words.front());
+  subject.word = figure_key(row.figure, client);
+  if (client == without_instance(client)) return BoundName{&row, std::move(subject)};
+  error = {call.arguments.front().column, "'" + call.text + "' covers all instances of a client; write " +
+                                              figure_call(row.figure, without_instance(client))};
+  return std::nullopt;
+}
+
 }  // namespace
+
+std::vector<std::string_view> split_signature(std::string_view text, char at) {
+  std::vector<std::string_view> parts;
+  while (true) {
+    const std::size_t end = text.find(at);
+    std::string_view part = text.substr(0, end);
+    while (!part.empty() && part.front() == ' ') part.remove_prefix(1);
+    while (!part.empty() && part.back() == ' ') part.remove_suffix(1);
+    if (!part.empty()) parts.push_back(part);
+    if (end == std::string_view::npos) return parts;
+    text.remove_prefix(end + 1);
+  }
+}
 
 std::vector<std::string> calls_of(const Name& row) {
   std::vector<std::string> calls;
   for (const std::string_view signature : signatures_of(row)) {
     std::string arguments;
-    for (const std::string_view kind : split(signature, ',')) {
+    for (const std::string_view kind : split_signature(signature, ',')) {
       if (!arguments.empty()) arguments += ", ";
       arguments += kind.ends_with('?') ? "[" + placeholder(kind.substr(0, kind.size() - 1)) + "]" : placeholder(kind);
     }
@@ -421,8 +433,9 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
   const std::vector<const Name*> rows = find_names(call.text);
   if (rows.empty()) {
     const std::string fix = statistic_hint(call);
-    error = {call.column,
-             "there is no metric '" + call.text + "'" + (fix.empty() ? hint(call.text, all_names()) : fix)};
+    std::vector<std::string> names = all_names();
+    for (const Name& row : figure_metrics()) names.emplace_back(row.name);
+    error = {call.column, "there is no metric '" + call.text + "'" + (fix.empty() ? hint(call.text, names) : fix)};
     return std::nullopt;
   }
   std::size_t furthest = 0;
@@ -433,6 +446,7 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
       Subject subject;
       std::size_t bad = 0;
       if (fits(call, signature, scenario, subject, bad)) {
+        if (row->figure != Figure::none) return bind_figure(call, scenario, *row, std::move(subject), error);
         const GroupSpec* group = Binder{scenario, {}}.group(subject.group);
         if (group != nullptr && group->share() && !applies_to_share_groups(*row)) {
           share_group = group->name;

@@ -10,7 +10,7 @@
 
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
-#include "sim/run/metrics/dimension.hpp"
+#include "sim/run/figures/figure.hpp"
 #include "sim/run/metrics/statistic.hpp"
 #include "sim/run/net/topology.hpp"
 #include "sim/run/world/domains.hpp"
@@ -79,6 +79,7 @@ struct Name {
   void (*growth)(const Asked&, Instant from, Instant to, std::vector<Instant>& out) = nullptr;
   /// Dimension::word: the possible values, if they are a fixed set. A comparison with another word is an error.
   std::span<const std::string_view> words{};
+  Figure figure = Figure::none;  // of a row of figure_metrics()
 };
 
 std::span<const Name> record_names();
@@ -99,12 +100,20 @@ std::span<const Name> queue_names();
 std::span<const Name> mirror_names();
 std::span<const Name> share_names();
 
+/// The figures that no metric of the same name gives. They are known at the end, and only for the whole run.
+std::span<const Name> figure_metrics();
+/// The key of a figure in Verdict::figures.
+std::string figure_key(Figure figure, std::string_view client);
+
 /// Whether a row that takes a group or a member has a meaning for a share group.
 bool applies_to_share_groups(const Name& row);
 
-/// Every row of that name (a name may have rows for different kinds of subject).
+/// Every row of that name (a name may have rows for different kinds of subject). Those of figure_metrics() come last.
 std::vector<const Name*> find_names(std::string_view name);
+/// The names in metric_tables().
 std::vector<std::string> all_names();
+/// The parts of a signature between the separators, without blanks around them.
+std::vector<std::string_view> split_signature(std::string_view text, char at);
 
 struct MetricTable {
   std::string_view subject;

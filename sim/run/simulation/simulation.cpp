@@ -128,8 +128,9 @@ void Simulation::add_told_entries(std::shared_ptr<const Scenario> scenario) {
 
 void Simulation::leave_out_latency_parts() {
   const std::vector<MetricUse> uses = metric_uses(world_.scenario());
-  const bool asked =
-      std::any_of(uses.begin(), uses.end(), [](const MetricUse& one) { return one.name->name == "latency"; });
+  const bool asked = std::any_of(uses.begin(), uses.end(), [](const MetricUse& one) {
+    return one.name->name.starts_with("latency") || one.name->figure == Figure::mean_latency;
+  });
   if (!asked) world_.splits.leave_out();
 }
 

@@ -42,7 +42,7 @@ void check_min_isr(const Scenario& scenario, ImportTrial& trial) {
 // Batching and transactions cause short waits in a healthy cluster.
 bool is_malfunction(const Problem& problem) {
   constexpr Duration kLongestHealthyWait = 2s;
-  if (problem.of_start_up || problem.metric.empty()) return false;
+  if (problem.of_start_up || problem.figure == Figure::none) return false;
   return !is_time(problem.kind) || problem.total > kLongestHealthyWait.count();
 }
 

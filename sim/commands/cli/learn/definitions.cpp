@@ -75,6 +75,17 @@ void add_errors(std::vector<Definition>& definitions) {
   }
 }
 
+Definition figure_definition(const FigureRow& row) {
+  Definition definition{std::string{row.label},
+                        "row of the summary",
+                        {std::string{row.label}},
+                        {plain_text_of(std::string{row.definition})}};
+  const std::vector<const Name*> metrics = find_names(row.name);
+  if (metrics.empty() || metrics.front()->figure != Figure::none) definition.names.emplace_back(row.name);
+  if (row.is_metric) definition.paragraphs.push_back("Metric: " + figure_usage(row));
+  return definition;
+}
+
 Definition setting_definition(const KafkaSetting& setting) {
   const auto shown = [](std::string_view value) { return value.empty() ? std::string{"empty"} : std::string{value}; };
   const std::string name{setting.name}, doc{setting_doc(setting.section, setting.name)};
@@ -149,6 +160,9 @@ std::vector<Definition> all_definitions() {
     for (const Option& option : option_table())
       if (option.modelled && !option.doc.empty() && is_verb(option) == verbs)
         definitions.push_back(key_definition(option));
+  for (const FigureRow& row : figure_rows())
+    if (row.section != TableSection::scenario && row.kind != RowKind::note)
+      definitions.push_back(figure_definition(row));
   for (const MetricTable& table : metric_tables())
     for (const Name& row : table.rows)
       definitions.push_back(

@@ -13,6 +13,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/terminal/drill_text.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/literals/hints.hpp"
 
 namespace kafkasim::sim {
@@ -106,6 +107,11 @@ int explain_command(const std::vector<std::string>& words, const Terminal& termi
   if (word.find(' ', word.find_first_not_of("= ", word.find('='))) == std::string::npos)
     word = word.substr(0, word.find('='));
   if (word.starts_with("org.apache.kafka.") && word.find(' ') == std::string::npos) word.erase(0, word.rfind('.') + 1);
+  // The summary can add clients to a label, and an id or a former label is an alias.
+  const FigureRow* figure = find_figure(word);
+  if (figure != nullptr && (word.find(' ') != std::string::npos || find_names(word).empty() ||
+                            find_names(word).front()->figure != Figure::none))
+    word = figure->label;
   const std::vector<Definition> definitions = all_definitions();
   std::vector<Definition> found = find_definitions(definitions, word, false);
   // A word that only kafkasim defines, such as a scenario key, may also have a meaning in Kafka.
@@ -113,7 +119,8 @@ int explain_command(const std::vector<std::string>& words, const Terminal& termi
   std::optional<FoundAnswer> answer;
   if (found.empty() && is_identifier) found = find_definitions(definitions, word, true);
   std::vector<FoundAnswer> hits;
-  if (found.empty() || (!found.front().is_of_kafka() && !is_identifier) || query.ends_with('?'))
+  const bool is_label = figure != nullptr && word == figure->label && word.find(' ') != std::string::npos;
+  if (found.empty() || (!found.front().is_of_kafka() && !is_identifier && !is_label) || query.ends_with('?'))
     hits = find_answers(query);
   if (!hits.empty() && hits.front().fits && (found.empty() || !hits.front().definition)) answer = hits.front();
   if (answer && query.ends_with('?')) found.clear();

@@ -70,7 +70,7 @@ bool AskedMetrics::concern(const Problem& problem) const {
   for (const auto& metric : kAskedMetrics)
     for (const std::string_view function : listed_words(metric.functions))
       for (const std::string_view measured : listed_words(metric.problems))
-        if (measured == problem.metric && uses(function)) return true;
+        if (measured == id_of(problem.figure) && uses(function)) return true;
   return false;
 }
 
@@ -91,9 +91,8 @@ std::vector<Message> AskedMetrics::figures(const Problem* stated) const {
     bool is_asked = false;
     for (const std::string_view function : listed_words(metric.functions)) is_asked = is_asked || uses(function);
     for (const Measurement& row : rows) {
-      if (!is_asked || row.type->name != metric.row || row.level == RowLevel::hidden || !row.value.is_number())
-        continue;
-      if (stated != nullptr && stated->metric == metric.row && stated->client == row.client) continue;
+      if (!is_asked || row.type->id != metric.row || row.level == RowLevel::hidden || !row.value.is_number()) continue;
+      if (stated != nullptr && id_of(stated->figure) == metric.row && stated->client == row.client) continue;
       if (stated != nullptr && concern(*stated) && row.value.number == 0) continue;  // a wrong answer is about it
       figures.push_back({"diagram.figure",
                          {{"label", row.label()},

@@ -113,7 +113,7 @@ class FrameText {
   void describe_affected_records() {
     for (const Problem& problem : run_.result.problems) {
       const bool applies = problem.kind == SymptomKind::skipped || problem.kind == SymptomKind::reordered ||
-                           problem.kind == SymptomKind::passed || problem.metric == "duplicated";
+                           problem.kind == SymptomKind::passed || problem.figure == Figure::duplicated;
       const Finding* finding = applies && problem.is_sum ? new_finding(problem) : nullptr;
       if (finding == nullptr) continue;
       const Message statement = Message{problem.statement}.set({"partitions", Message{}});
@@ -210,7 +210,8 @@ class FrameText {
       if (before > 0) statement.set({"total", total});
       for (const Problem& problem : run_.result.problems)
         if (const Finding* finding =
-                (problem.metric == "redelivered" || problem.metric == "processed_again") && problem.client == group
+                (problem.figure == Figure::redelivered || problem.figure == Figure::processed_again) &&
+                        problem.client == group
                     ? new_finding(problem)
                     : nullptr)
           return add_client_problem(statement, end_of_history(*finding));

@@ -77,7 +77,7 @@ void add_concurrent_waits(const Result& result, const Problem& problem, std::vec
   for (const Incident& incident : result.incidents) {
     if (std::count(incident.measured_problems.begin(), incident.measured_problems.end(), index) == 0) continue;
     for (const ExplainedWait& wait : incident.waits) {
-      if (metric_of(wait.measure) != problem.metric || !matches_client(wait.finding.client, problem.client) ||
+      if (figure_of(wait.measure) != problem.figure || !matches_client(wait.finding.client, problem.client) ||
           wait.is_longest || 2 * (wait.span.end - wait.span.begin) < Duration{problem.total})
         continue;
       for (Passage& passage : wait_passages(wait.sentences, wait.finding)) passages.push_back(std::move(passage));
@@ -177,7 +177,7 @@ std::vector<Passage> closing_passages(const Result& result, bool has_problems) {
     is_intact = is_intact && severity_of(problem.kind) == SymptomSeverity::delay;
   for (const auto& [group, figures] : result.lag)
     for (const Problem& problem : result.problems)
-      if (problem.client == group && problem.metric == "max_end_to_end" && !problem.of_start_up &&
+      if (problem.client == group && problem.figure == Figure::max_end_to_end && !problem.of_start_up &&
           result.shown.empty() && result.asked.empty())
         passages.push_back(
             {PassageRank::remark, {{"diagram.peak", {{"group", group}, {"count", figures.max_backlog}}}}});

@@ -4,6 +4,7 @@
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/waits/wait_reader.hpp"
+#include "sim/run/history/group_terms.hpp"
 #include "sim/run/progress/lag_sum.hpp"
 #include "sim/run/world/view.hpp"
 

@@ -15,27 +15,28 @@
 
 namespace kafkasim::sim {
 
-/// The instances of a client must follow each other, and share its rows. A name is that of a MeasurementType. A
-/// returned row is valid until the next one is added.
+/// The instances of a client must follow each other, and share its rows. A returned row is valid until the
+/// next one is added.
 class MeasurementList {
  public:
-  using Names = std::initializer_list<std::string_view>;
+  using Names = std::initializer_list<Figure>;
 
   void begin(ClientRole role, const std::string& client);
 
   /// The row gets its level from the presence of its type.
-  Measurement& add(std::string_view name, const Value& value, const std::string& qualifier = "", Message label = {});
-  Measurement& add_count(std::string_view name, std::optional<std::int64_t> count);
-  Measurement& add_time(std::string_view name, Duration time);
-  void add_note(std::string_view name, bool applies);
+  Measurement& add(Figure figure, const Value& value, const std::string& qualifier = "", Message label = {});
+  Measurement& add_count(Figure figure, std::optional<std::int64_t> count);
+  Measurement& add_time(Figure figure, Duration time);
+  /// `name` is that in result.json, and `text` is a message id.
+  void add_note(const char* name, const char* text, bool applies);
   /// Adds the figures that have a row.
-  void add_figures(std::span<const FigureRow> figures, std::span<const std::optional<std::int64_t>> values);
-  /// Adds the rows "median_NAME", "p99_NAME" and "max_NAME".
-  void add_latency(const std::string& name, const LatencyFigures& latency);
+  void add_figures(std::span<const FieldRow> figures, std::span<const std::optional<std::int64_t>> values);
+  /// Adds the median, the p99 and the maximum, which follow each other in the table.
+  void add_latency(Figure median, const LatencyFigures& latency);
   /// A part is hidden if it is less than 1/20 of the total.
-  void add_part(std::string_view name, const std::string& qualifier, const char* label, Duration part, Duration total);
+  void add_part(const std::string& id, Duration part, Duration total);
 
-  /// Sets the level of the client's rows with these names, if the condition holds.
+  /// Sets the level of the client's rows of these figures, if the condition holds.
   void set_level(bool condition, RowLevel level, Names names);
   void show_if(bool condition, Names names) { set_level(condition, RowLevel::table, names); }
   void hide_if(bool condition, Names names) { set_level(condition, RowLevel::hidden, names); }

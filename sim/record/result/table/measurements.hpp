@@ -1,4 +1,4 @@
-// The rows of the table that ends the summary, for one run. The terminal and result.json only write them.
+// The list of the figures of one run. The summary prints it, and every other command reads it.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +7,7 @@
 
 #include "sim/common/text/message.hpp"
 #include "sim/record/result/result.hpp"
-#include "sim/record/result/table/measurement_rows.hpp"
+#include "sim/run/figures/figure.hpp"
 
 namespace kafkasim::sim {
 
@@ -18,23 +18,28 @@ enum class RowLevel : std::uint8_t {
 };
 
 struct Measurement {
-  const MeasurementType* type = nullptr;
+  const FigureRow* type = nullptr;
   ClientRole role = ClientRole::none;
   std::string client{};  // with all its instances
   Value value{};         // none if it was not measured
   RowLevel level = RowLevel::hidden;
-  std::string qualifier{};            // tells apart the rows of one type, such as the parts of a latency
+  std::string qualifier{};            // tells apart the rows of one type, such as the notes
   Message own_label{};                // replaces the label of the type
+  std::size_t client_number = 0;      // as in FigureValue
   const ShownValue* shown = nullptr;  // the line of `show` in the Result
 
+  /// The field `name` in result.json.
   std::string name() const;
-  Message label() const;
+  std::string label() const;
   Dimension dimension() const;
 };
 
 /// The rows in the order of the table. Each harm that is not 0 has the level `table`, and so has each figure that is
 /// the total of a problem.
 std::vector<Measurement> measurements_of(const Result& result);
+
+/// The numbers among them that are metrics, for compare_figures().
+std::vector<FigureValue> figure_values(const Result& result);
 
 /// Adds `value` to `total`, or keeps the higher one; see adds_up().
 void combine_values(RowKind kind, const Value& value, Value& total);

@@ -20,45 +20,53 @@ namespace {
 
 using ScopeKind = TimeScope::Kind;
 
-// A metric that is easily taken for another one. In `meant`, A stands for the same arguments, S for the same statistic,
-// R for each producer and G for each group that shares a topic with the metric's subject.
+// A metric that is easily taken for another one, where one of the two is no figure. In `meant`, A stands for the same
+// arguments, S for the same statistic, R for each producer and G for each group that shares a topic with the subject.
 struct RelatedMetric {
-  std::string_view written, meant, difference;
+  std::string_view written;
+  std::string meant;
+  std::string_view difference;
   std::string_view bound = {};  // empty: as written
 };
 
-constexpr RelatedMetric kRelatedMetrics[] = {
-    {"lost", "skipped(G)", "warning.only.log"},
-    {"lost", "never_processed(G)", "warning.only.log"},
-    {"lost", "lost_unacked(A)", "warning.only.acknowledged"},
-    {"lost", "before_start(G)", "warning.only.log"},
-    {"duplicated", "processed_again(G)", "warning.only.log"},
-    {"reordered", "out_of_key_order(G)", "warning.only.partition-log"},
-    {"out_of_order", "out_of_key_order(G)", "warning.only.delivery-order"},
-    {"processed_out_of_order", "out_of_key_order(G)", "warning.only.offsets"},
-    {"skipped", "never_processed(A)", "warning.only.undelivered"},
-    {"skipped", "before_start(G)", "warning.only.after-start"},
-    {"never_processed", "skipped(A)", "warning.only.delivered"},
-    {"redelivered", "duplicated(R)", "warning.only.same-offset"},
-    {"processed_again", "duplicated(R)", "warning.only.same-offset"},
-    {"failed", "not_taken(A)", "warning.only.reported"},
-    {"latency", "failed(R)", "warning.only.acknowledged", " == 0"},
-    {"latency", "first_delivery(G, S)", "warning.only.produce-latency"},
-    {"end_to_end", "time_to_processed(A)", "warning.only.until-poll"},
-    {"first_delivery", "time_to_processed(A)", "warning.only.until-poll"},
-    {"gap", "partition_gap(A)", "warning.only.all-partitions"},
-    {"rebalance_pause", "partition_pause(A)", "warning.only.until-assignment"},
-    {"unavailable", "dead(A)", "warning.only.outstanding"},
-};
+// The figures that the table calls similar to a metric, and the metrics that are no figure.
+std::vector<RelatedMetric> related_metrics(std::string_view metric) {
+  std::vector<RelatedMetric> rows;
+  const FigureRow* own = figure_of_metric(metric);
+  const auto add = [&](const FigureRow& other, std::string_view difference) {
+    const bool is_same_client = (own->roles & other.roles) != 0;
+    const char* const subject = is_same_client ? "A" : other.has_role(ClientRole::group) ? "G" : "R";
+    rows.push_back({metric, figure_call(other.figure, subject), difference});
+  };
+  if (own != nullptr && own->name == metric) {
+    for (const SimilarFigure& similar : own->similar)
+      if (similar.figure != Figure::none) add(row_of(similar.figure), similar.difference);
+    // Whoever rules out lost or skipped records wants the groups to miss none in any way.
+    const auto misses_records = [](const FigureRow& row) {
+      return row.harm == Harm::records_missing && row.problem == Listing::own &&
+             (row.why == SymptomKind::lost || row.why == SymptomKind::skipped);
+    };
+    for (const FigureRow& other : figure_rows())
+      if (misses_records(*own) && misses_records(other) && &other != own && other.has_role(ClientRole::group))
+        rows.push_back({metric, figure_call(other.figure, "G"),
+                        own->figure == Figure::lost ? "warning.only.log" : "warning.only.one-way"});
+  }
+  static const RelatedMetric kOthers[] = {
+      {"lost", "lost_unacked(A)", "warning.only.acknowledged"},
+      {"latency", "failed(R)", "warning.only.acknowledged", " == 0"},
+      {"latency", "first_delivery(G, S)", "warning.only.produce-latency"},
+      {"end_to_end", "time_to_processed(A)", "warning.only.until-poll"},
+      {"first_delivery", "time_to_processed(A)", "warning.only.until-poll"},
+      {"gap", "partition_gap(A)", "warning.only.all-partitions"},
+      {"rebalance_pause", "partition_pause(A)", "warning.only.until-assignment"},
+      {"unavailable", "dead(A)", "warning.only.outstanding"},
+  };
+  for (const RelatedMetric& row : kOthers)
+    if (row.written == metric) rows.push_back(row);
+  return rows;
+}
 
-// An expectation on one metric of a row shows that its author knows of the harm that the others measure.
-constexpr std::string_view kSameHarm[] = {
-    " lag backlog unread position_lag stable_lag time_lag first_delivery end_to_end time_to_processed ",
-    " processed_again redelivered effects ",
-    " failed lost_unacked exceptions not_taken indeterminate ",
-    " out_of_key_order out_of_order processed_out_of_order split_keys ",
-    " offline dead unavailable gap partition_gap ",
-};
+constexpr std::string_view kLagMetrics = " lag backlog unread position_lag stable_lag time_lag ";
 
 // A high value of these is no harm.
 constexpr std::string_view kProgressMetrics = " throughput acked delivered processed ";
@@ -67,10 +75,15 @@ bool is_listed(std::string_view list, std::string_view metric) {
   return list.find(" " + std::string{metric} + " ") != std::string_view::npos;
 }
 
+// An expectation on a metric shows that its author knows of the harm that the others with the same key measure.
 std::string_view harm_of(std::string_view metric) {
-  for (const std::string_view row : kSameHarm)
-    if (is_listed(row, metric)) return row;
-  return metric;
+  const FigureRow* row = figure_of_metric(metric);
+  if (row == nullptr || !row->why) return metric;
+  const bool of_writer = row->has_role(ClientRole::producer) && row->why != SymptomKind::split;
+  if (row->section >= TableSection::lag) return of_writer ? "latency" : "lag";
+  if (row->why == SymptomKind::duplicated && !of_writer) return "redelivered";
+  if (row->section == TableSection::order && !of_writer) return "out_of_order";
+  return row->why == SymptomKind::failed || row->why == SymptomKind::outage ? name(*row->why) : metric;
 }
 
 const Term* first_metric(const Term& term) {
@@ -124,6 +137,7 @@ class HarmFinder {
           {client_of(*metric), !outcome.holds || expects_harm || line->scope.kind == ScopeKind::ever, outcome.measured,
            is_range(line->scope.kind) && metric->name.name->measure == Measure::statistic});
     }
+    for (const ShowLine& shown : view.scenario().show) add_shown(shown);
   }
 
   void add_to(std::vector<RunWarning>& warnings) {
@@ -131,6 +145,7 @@ class HarmFinder {
       line_ = line.get();
       metric_ = first_metric(line->test.left);
       parts_ = parts_of_condition(line->text);
+      is_shown_ = std::count(shown_.begin(), shown_.end(), line_) > 0;
       found_.reset();
       apply_rules();
       if (found_) warnings.push_back(std::move(*found_));
@@ -144,7 +159,24 @@ class HarmFinder {
     bool shows_harm = false;
     Value value;
     bool is_of_range = false;  // a statistic of a part of the run
+    bool is_shown = false;     // it is a line of `show`, which only answers for other such lines
   };
+
+  // A value of `show` reads like the expectation that the metric is at most that value.
+  void add_shown(const ShowLine& shown) {
+    const ConditionParts parts = parts_of_condition(shown.text);
+    const auto zero = compiled(parts.left + " == 0" + parts.scope, shown.place);
+    const Term* metric = zero ? first_metric(zero->test.left) : nullptr;
+    if (metric == nullptr || is_listed(kProgressMetrics, metric->name.name->name)) return;
+    const Outcome outcome = evaluate_line(*zero, view_, &verdict_);
+    checked_[harm_of(metric->name.name->name)].push_back(
+        {client_of(*metric), !outcome.holds, outcome.measured, false, true});
+    // Unlike `== 0`, an upper bound on a lag is also checked against the peak.
+    const bool is_lag = metric == &zero->test.left && is_listed(kLagMetrics, metric->name.name->name);
+    if (!outcome.holds) return;
+    passed_.push_back(is_lag ? compiled(parts.left + " <= 0" + parts.scope, shown.place) : zero);
+    shown_.push_back(passed_.back().get());
+  }
 
   void apply_rules() {
     const ScopeKind scope = line_->scope.kind;
@@ -250,9 +282,7 @@ class HarmFinder {
   // The past of these metrics is not recorded, so their peaks come from the summary's figures.
   void check_lag() {
     const std::string& group = metric_->name.subject.group;
-    if (!is_one_of(" lag backlog unread position_lag stable_lag time_lag ") || view_.group_spec(group) == nullptr ||
-        view_.now() == traffic_end_)
-      return;
+    if (!is_one_of(kLagMetrics) || view_.group_spec(group) == nullptr || view_.now() == traffic_end_) return;
     const LagFigures* lag = find_figures(lag_, group);
     const bool is_whole_group = metric_->name.subject.topic.empty();
     const Message after_traffic{"warning.only.after-traffic", {{"time", time_literal(traffic_end_)}}};
@@ -282,8 +312,7 @@ class HarmFinder {
   }
 
   void check_related_metrics() {
-    for (const RelatedMetric& row : kRelatedMetrics) {
-      if (row.written != metric_->name.name->name) continue;
+    for (const RelatedMetric& row : related_metrics(metric_->name.name->name)) {
       if (const GroupSpec* group = view_.group_spec(metric_->name.subject.group);
           row.written == "processed_again" && group != nullptr && group->prototype.deduplicate != Deduplicate::none)
         continue;  // the metric then covers the duplicates in the log
@@ -295,7 +324,7 @@ class HarmFinder {
       // In a cold start, each group misses the first records, and the summary explains that.
       if (row.meant.starts_with("before_start") && !view_.scenario().starts_warm) continue;
       for (const std::string& subject : subjects(row.meant[open]))
-        try_form(negation + std::string{row.meant.substr(0, open)}.append(subject).append(rest), {row.difference});
+        try_form(negation + row.meant.substr(0, open).append(subject).append(rest), {row.difference});
     }
   }
 
@@ -345,16 +374,23 @@ class HarmFinder {
     const Term& metric = *first_metric(line->test.left);
     const std::string client = client_of(metric);
     for (const Checked& other : checked_[harm_of(metric.name.name->name)]) {
+      if (other.is_shown && !is_shown_) continue;
       if (other.is_of_range && line_->scope.kind != ScopeKind::plain) continue;  // each range must see its own harm
       if (!client.empty() && !other.client.empty() && client != other.client) continue;
       const bool is_comparable = other.value.kind == line->test.right.value.kind && other.value.number > 0;
-      if (other.shows_harm || (is_comparable && is_upper_bound(*line) && !holds_for(*line, other.value))) return;
+      if (other.shows_harm ||
+          (is_shown_ && !other.is_shown && other.value == evaluate_line(*line, view_, &verdict_).measured) ||
+          (is_comparable && is_upper_bound(*line) && !holds_for(*line, other.value)))
+        return;
     }
+    const ConditionParts meant = parts_of_condition(form);
     found_ = {line_->place,
-              {"warning.expectation",
-               {{"text", line_->text}, {"difference", difference.set({"metric", metric_->name.name->name})}}},
-              {"warning.advice.form", {{"form", form}, {"value", value}}},
-              form};
+              {is_shown_ ? "warning.shown" : "warning.expectation",
+               {{"text", is_shown_ ? parts_.left + parts_.scope : line_->text},
+                {"difference", difference.set({"metric", metric_->name.name->name})}}},
+              {is_shown_ ? "warning.advice.shown" : "warning.advice.form",
+               {{"form", is_shown_ ? meant.left + meant.scope : form}, {"value", value}}},
+              is_shown_ ? "" : form};
   }
 
   // Whether the line's comparison accepts this value as its left side.
@@ -409,8 +445,10 @@ class HarmFinder {
   bool repaired_ = false;  // the settle phase has ended a fault
   std::vector<std::shared_ptr<const CompiledLine>> passed_;
   std::map<std::string_view, std::vector<Checked>> checked_;  // by harm_of()
+  std::vector<const CompiledLine*> shown_;                    // those of `passed_` that stand for lines of `show`
 
   const CompiledLine* line_ = nullptr;
+  bool is_shown_ = false;
   const Term* metric_ = nullptr;
   ConditionParts parts_;
   std::optional<RunWarning> found_;

@@ -84,7 +84,8 @@ Ids composed_ids() {
     ids.insert("total." + std::string{kind == SymptomKind::passed ? "passed" : name(kind)});
   }
   for (std::size_t i = 0; i < kLatencyParts; ++i) ids.insert("split." + std::string{name(static_cast<LatencyPart>(i))});
-  for (const ProblemKind& kind : problem_kinds()) ids.insert("problem." + std::string{kind.metric});
+  for (const FigureRow& row : figure_rows())
+    if (row.is_problem()) ids.insert(std::string{ProblemFigure{{row.figure}}.statement().id()});
   for (const std::string metric : {"outage", "max_latency", "pause", "max_end_to_end", "delivery_gap"})
     for (const char* part : {"incident.row.", "incident.partitions.", "incident.further."}) ids.insert(part + metric);
   ids.insert({"incident.episodes.outage", "incident.episodes.pause"});

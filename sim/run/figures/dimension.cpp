@@ -1,4 +1,4 @@
-#include "sim/run/metrics/dimension.hpp"
+#include "sim/run/figures/dimension.hpp"
 
 namespace kafkasim::sim {
 

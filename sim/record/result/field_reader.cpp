@@ -1,4 +1,4 @@
-#include "sim/record/result/figure_reader.hpp"
+#include "sim/record/result/field_reader.hpp"
 
 #include "core/base/invariant.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -9,7 +9,8 @@ namespace {
 
 const Name* metric_for(const FigureMetric& metric, std::initializer_list<std::string_view> subjects) {
   if (metric.name.empty()) return nullptr;
-  const std::vector<const Name*> candidates = find_names(metric.name);
+  std::vector<const Name*> candidates = find_names(metric.name);
+  while (!candidates.empty() && candidates.back()->figure != Figure::none) candidates.pop_back();
   INVARIANT(!candidates.empty(), "the metric of a figure exists");
   // A signature that spells out the word, as "P, key" does, is the one for that word.
   for (const Name* candidate : candidates)
@@ -22,13 +23,13 @@ const Name* metric_for(const FigureMetric& metric, std::initializer_list<std::st
 
 }  // namespace
 
-FigureReader::FigureReader(std::span<const FigureRow> rows, std::initializer_list<std::string_view> subjects)
+FieldReader::FieldReader(std::span<const FieldRow> rows, std::initializer_list<std::string_view> subjects)
     : rows_{rows} {
-  for (const FigureRow& row : rows) metrics_.push_back(metric_for(row.metric, subjects));
+  for (const FieldRow& row : rows) metrics_.push_back(metric_for(row.metric, subjects));
 }
 
-void FigureReader::read(const View& view, const Verdict& verdict, Subject subject,
-                        std::span<std::optional<std::int64_t>> values) const {
+void FieldReader::read(const View& view, const Verdict& verdict, Subject subject,
+                       std::span<std::optional<std::int64_t>> values) const {
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const Name* metric = metrics_[row];
     if (metric == nullptr || (needs_witness(*metric) && !view.outside()->has_witness)) continue;

@@ -1,0 +1,417 @@
+// The figures of a run, in the order of the summary's table. A figure needs no other list.
+//
+// KAFKASIM_FIGURE(NAME, SECTION, KIND, CLIENTS, LABEL, DEFINITION, OPTIONAL MEMBERS...)
+//
+// figure.hpp describes the columns. A row with a `source` gets its value from that metric, and measurements.cpp sets
+// the other rows. The ids and the names are released.
+// clang-format off
+KAFKASIM_FIGURE(shown, scenario, shown, kRun, "show",
+  "The value of a line of `show`.",
+  .presence = fixed, .is_metric = false)
+
+// Durability
+KAFKASIM_FIGURE(acked, durability, count, kWriters, "records acknowledged",
+  "The records for which the producer got an acknowledgement.",
+  .presence = fixed, .source = {"acked"})
+KAFKASIM_FIGURE(lost, durability, problem, kWriters, "acknowledged, then lost",
+  "The acknowledged records that the log lacks at the end.",
+  .presence = fixed, .source = {"lost"}, .harm = records_missing, .why = Kind::lost,
+  .similar = {{Figure::skipped, "warning.only.log"}, {Figure::never_processed, "warning.only.log"},
+              {Figure::before_start, "warning.only.log"}})
+KAFKASIM_FIGURE(at_risk, durability, count, kProducers, "at risk, peak",
+  "The most records that a leader had acknowledged while no follower had them.",
+  .presence = if_notable, .source = {"at_risk"}, .harm = risk, .why = Kind::lost, .problem = Listing::none)
+KAFKASIM_FIGURE(delivered_and_lost, durability, problem, kGroups, "delivered, then lost",
+  "The lost records that poll() had returned to the group.",
+  .harm = records_missing, .why = Kind::lost, .problem = Listing::none)
+KAFKASIM_FIGURE(fetched_and_lost, durability, problem, kRealGroup, "fetched, then truncated",
+  "The records that a real group fetched and that the log lacks at the end.",
+  .source = {"fetched_and_lost"}, .harm = records_missing, .why = Kind::lost, .problem = Listing::none)
+KAFKASIM_FIGURE(failed, durability, problem, kProducers | kSender, "sends that failed",
+  "The records for which the application got an error.",
+  .presence = fixed, .source = {"failed"}, .harm = records_missing, .why = Kind::failed,
+  .related = "lost_unacked exceptions", .similar = {{Figure::not_taken, "warning.only.reported"}})
+KAFKASIM_FIGURE(failed_in_log, durability, problem, kProducers, "failed, but in the log",
+  "The records that are stored although the application got an error.",
+  .source = {"failed_in_log"}, .harm = repeated_work, .why = Kind::uncertain, .problem = Listing::expected)
+KAFKASIM_FIGURE(indeterminate, durability, count, kWriters, "sends without a result",
+  "The records that are neither acknowledged nor failed at the end.",
+  .former_label = "sent, never acknowledged", .source = {"indeterminate"}, .harm = records_missing, .why = Kind::failed)
+KAFKASIM_FIGURE(abandoned, durability, problem, kApplication, "not stored and not sent again",
+  "The records of a real application that no log has and that it did not send again.",
+  .source = {"abandoned"}, .harm = records_missing, .why = Kind::failed, .problem = Listing::none)
+KAFKASIM_FIGURE(not_taken, durability, problem, kProducers, "never sent",
+  "The records that were due and that a blocked or stopped producer did not accept.",
+  .source = {"not_taken"}, .harm = records_missing, .why = Kind::failed)
+KAFKASIM_FIGURE(not_mirrored, durability, count, kRun, "not mirrored",
+  "The records of the source cluster that the mirror has not copied.",
+  .source = {"not_mirrored"}, .harm = records_missing, .why = Kind::skipped, .problem = Listing::none)
+KAFKASIM_FIGURE(diverged, durability, problem, kRun, "offsets where replicas differ",
+  "The offsets at which two replicas of a partition have different records.",
+  .source = {"diverged"}, .harm = wrong_data, .why = Kind::diverged, .problem = Listing::none)
+KAFKASIM_FIGURE(delivered, durability, count, kGroups | kReceivers, "records delivered",
+  "The records that poll() returned to the group, with redeliveries.",
+  .presence = if_notable, .source = {"delivered"})
+KAFKASIM_FIGURE(fetched, durability, count, kRealGroup, "records fetched",
+  "The records that the fetch responses to a real group contained.",
+  .presence = fixed, .source = {"fetched"})
+KAFKASIM_FIGURE(processed, durability, count, kReaders, "records processed",
+  "The records that the application finished, with repetitions.",
+  .presence = if_notable, .source = {"processed"})
+KAFKASIM_FIGURE(skipped, durability, problem, kGroups | kRealGroup, "skipped, never delivered",
+  "The records that the group's position passed, and that the group never received.",
+  .former_label = "skipped, never fetched", .source = {"skipped"}, .harm = records_missing, .why = Kind::skipped,
+  .similar = {{Figure::never_processed, "warning.only.undelivered"},
+              {Figure::before_start, "warning.only.after-start"}})
+KAFKASIM_FIGURE(never_processed, durability, problem, kGroups, "never processed",
+  "The delivered and committed records that no member has finished.",
+  .source = {"never_processed"}, .harm = records_missing, .why = Kind::skipped,
+  .similar = {{Figure::skipped, "warning.only.delivered"}})
+KAFKASIM_FIGURE(missed, durability, problem, kGroup, "missed by an application",
+  "The records that an application did not get, because another one with the same group id got them.",
+  .source = {"missed"}, .harm = records_missing, .why = Kind::skipped)
+KAFKASIM_FIGURE(unprocessed, durability, problem, kRealGroup, "skipped after the fetch",
+  "The records that a real group fetched and committed, and for which it wrote no witness line.",
+  .presence = fixed, .source = {"unprocessed"}, .harm = records_missing, .why = Kind::skipped)
+KAFKASIM_FIGURE(given_up, durability, problem, kGroups, "skipped after a failure",
+  "The records that the application skipped after its last attempt to process them had failed.",
+  .source = {"given_up"}, .harm = records_missing, .why = Kind::skipped)
+KAFKASIM_FIGURE(archived, durability, problem, kShareGroup, "archived, not accepted",
+  "The records that a share group rejected, or that reached its delivery limit.",
+  .source = {"archived"}, .harm = records_missing, .why = Kind::skipped, .problem = Listing::none)
+KAFKASIM_FIGURE(dead_lettered, durability, problem, kGroups | kQueue, "dead-lettered",
+  "The records that went to a dead letter topic or queue.",
+  .source = {"dead_lettered"}, .harm = records_missing, .why = Kind::skipped, .problem = Listing::none)
+KAFKASIM_FIGURE(before_start, durability, count, kGroups, "before the start, never read",
+  "The records that were in the log before the offset at which the group started.",
+  .source = {"before_start"}, .harm = records_missing, .why = Kind::passed, .problem = Listing::expected)
+KAFKASIM_FIGURE(deleted_before_start, durability, count, kGroups, "deleted before the start",
+  "The records that retention deleted before the group started.",
+  .source = {"deleted_before_start"}, .harm = records_missing, .why = Kind::passed, .problem = Listing::expected)
+KAFKASIM_FIGURE(compacted, durability, count, kGroups, "compacted before delivery",
+  "The records that compaction removed before the group read them.",
+  .presence = detail, .is_metric = false)
+KAFKASIM_FIGURE(aborted_skipped, durability, count, kGroups, "aborted, and not delivered",
+  "The records of aborted transactions that a read_committed group left out.",
+  .presence = detail, .source = {"aborted_skipped"})
+KAFKASIM_FIGURE(aborted_reads, durability, problem, kGroups, "aborted, but delivered",
+  "The records of aborted transactions that poll() returned.",
+  .source = {"aborted_reads"}, .harm = wrong_data, .why = Kind::aborted)
+KAFKASIM_FIGURE(aborted_fetches, durability, problem, kApplication, "aborted records fetched",
+  "The records of aborted transactions that a real application fetched with read_uncommitted.",
+  .id = "aborted_reads", .source = {"aborted_reads"}, .harm = wrong_data, .why = Kind::aborted)
+KAFKASIM_FIGURE(once, durability, count, kPipeline, "inputs with one output",
+  "The input records of a pipeline that have exactly one committed output.",
+  .presence = fixed, .source = {"effects", "once"})
+KAFKASIM_FIGURE(missing, durability, problem, kPipeline, "inputs with missing output",
+  "The input records that a pipeline has passed without a committed output.",
+  .presence = fixed, .source = {"effects", "missing"}, .harm = records_missing, .why = Kind::skipped)
+KAFKASIM_FIGURE(undercounted, durability, problem, kPipeline, "store counts too low by",
+  "The sum by which the counts in a pipeline's state store are too low.",
+  .source = {"undercounted"}, .harm = wrong_data, .why = Kind::skipped)
+KAFKASIM_FIGURE(unfounded, durability, problem, kPipeline, "outputs from aborted input",
+  "The outputs that a pipeline made from the records of aborted transactions.",
+  .harm = wrong_data, .why = Kind::duplicated)
+
+// Order
+KAFKASIM_FIGURE(reordered, order, problem, kProducers | kApplication, "written out of order",
+  "The records that a partition stores after one that the producer sent later.",
+  .presence = fixed, .source = {"reordered"}, .harm = wrong_data, .why = Kind::reordered,
+  .similar = {{Figure::out_of_key_order, "warning.only.partition-log"}})
+KAFKASIM_FIGURE(reordered_by_key, order, problem, kProducers, "written out of key order",
+  "The records that are stored after a later one with the same key.",
+  .source = {"reordered", "key"}, .harm = wrong_data, .why = Kind::reordered, .problem = Listing::none)
+KAFKASIM_FIGURE(split_keys, order, problem, kProducers, "keys in several partitions",
+  "The keys whose records are in more than one partition.",
+  .source = {"split_keys"}, .harm = wrong_data, .why = Kind::split, .problem = Listing::expected)
+KAFKASIM_FIGURE(out_of_order, order, problem, kGroups, "delivered out of order",
+  "The records that poll() returned after a higher offset of their partition, with redeliveries.",
+  .source = {"out_of_order"}, .harm = repeated_work, .why = Kind::reordered, .problem = Listing::none,
+  .similar = {{Figure::out_of_key_order, "warning.only.delivery-order"}})
+KAFKASIM_FIGURE(processed_out_of_order, order, problem, kGroups | kReceivers, "processed out of order",
+  "The records that the application finished after a later one of their partition or queue.",
+  .source = {"processed_out_of_order"}, .harm = wrong_data, .why = Kind::reordered,
+  .similar = {{Figure::out_of_key_order, "warning.only.offsets"}})
+KAFKASIM_FIGURE(out_of_key_order, order, problem, kGroups, "processed out of key order",
+  "The records that the group first processed after a later one of their key.",
+  .presence = fixed, .source = {"out_of_key_order"}, .harm = wrong_data, .why = Kind::reordered)
+KAFKASIM_FIGURE(duplicated, order, problem, kProducers | kApplication, "duplicates in the log",
+  "The extra copies of records in the log.",
+  .presence = fixed, .source = {"duplicated"}, .harm = wrong_data, .why = Kind::duplicated,
+  .similar = {{Figure::processed_again, "warning.only.log"}})
+KAFKASIM_FIGURE(probable_retries, order, count, kApplication, "probably retried",
+  "The records of a real application that look like its client's retry of an earlier batch.")
+KAFKASIM_FIGURE(resent, order, problem, kApplication, "probably sent again",
+  "The extra copies in the log that a real application probably made by calling send() again.",
+  .source = {"resent"}, .harm = wrong_data, .why = Kind::duplicated)
+KAFKASIM_FIGURE(mirror_duplicates, order, problem, kRun, "duplicates from the mirror",
+  "The extra copies of records that the mirror wrote.",
+  .source = {"mirror_duplicates"}, .harm = wrong_data, .why = Kind::duplicated, .problem = Listing::none)
+KAFKASIM_FIGURE(redelivered, order, problem, kGroups | kReceivers, "redeliveries",
+  "The records that poll() returned to the group again.",
+  .presence = fixed, .source = {"redelivered"}, .harm = repeated_work, .why = Kind::duplicated,
+  .problem = Listing::expected, .similar = {{Figure::duplicated, "warning.only.same-offset"}})
+KAFKASIM_FIGURE(refetched, order, count, kRealGroup, "fetched again",
+  "The records that a real group fetched more than once.",
+  .source = {"refetched"}, .harm = repeated_work, .why = Kind::duplicated, .problem = Listing::expected)
+KAFKASIM_FIGURE(processed_again, order, problem, kReaders, "processed again",
+  "The records that the application finished more than once, counted for each repetition.",
+  .source = {"processed_again"}, .harm = repeated_work, .why = Kind::duplicated, .problem = Listing::expected,
+  .similar = {{Figure::duplicated, "warning.only.same-offset"}})
+KAFKASIM_FIGURE(dead_lettered_again, order, problem, kGroups, "dead-lettered again",
+  "The extra copies that the group wrote to a dead letter topic.",
+  .source = {"dead_lettered_again"}, .harm = repeated_work, .why = Kind::duplicated, .problem = Listing::none)
+KAFKASIM_FIGURE(deduplicated, order, count, kGroups, "deduplicated",
+  "The records that the application recognized as processed, and left out.",
+  .presence = detail, .source = {"deduplicated"})
+KAFKASIM_FIGURE(retried, order, count, kGroups, "retried",
+  "The further attempts that the application made to process records.",
+  .presence = detail, .source = {"retried"})
+KAFKASIM_FIGURE(sent_on, order, count, kGroups, "sent to retry topics",
+  "The records that the group sent to a retry topic.",
+  .presence = detail, .source = {"sent_on"})
+KAFKASIM_FIGURE(twice, order, problem, kPipeline, "inputs with duplicate output",
+  "The input records of a pipeline that have several committed outputs.",
+  .presence = fixed, .source = {"effects", "twice"}, .harm = wrong_data, .why = Kind::duplicated, .related = "effects")
+KAFKASIM_FIGURE(overcounted, order, problem, kPipeline, "store counts too high by",
+  "The sum by which the counts in a pipeline's state store are too high.",
+  .source = {"overcounted"}, .harm = wrong_data, .why = Kind::duplicated)
+
+// Pauses
+KAFKASIM_FIGURE(outage, pauses, time, kProducers, "write outage, longest",
+  "The longest time in which records waited and no acknowledgement arrived: the larger of the metrics gap and "
+  "partition_gap.",
+  .presence = fixed, .harm = wait, .why = Kind::outage, .related = "gap partition_gap unavailable")
+KAFKASIM_FIGURE(longest_between_acks, pauses, time, kApplication, "time between acks, longest",
+  "The longest time between two acknowledgements to a real application.",
+  .id = "longest_between_acks_s")
+KAFKASIM_FIGURE(blocked, pauses, time, kProducers, "blocked send, longest",
+  "The longest time that a call of send() blocked.",
+  .presence = if_notable, .source = {"blocked", "max"}, .harm = wait, .why = Kind::blocked)
+KAFKASIM_FIGURE(rebalances_after_start_up, pauses, count, kGroups | kRealGroup, "rebalances",
+  "The rebalances after the start-up of the group, with each cooperative round.",
+  .presence = fixed, .id = "rebalances", .harm = risk, .why = Kind::pause, .problem = Listing::none)
+KAFKASIM_FIGURE(poll_timeouts, pauses, problem, kApplication, "left a group after max.poll.interval.ms",
+  "The times that a real application left its group because it did not poll in time.",
+  .source = {"poll_timeouts"}, .harm = repeated_work, .why = Kind::errors, .problem = Listing::expected)
+KAFKASIM_FIGURE(pause, pauses, time, kGroups | kRealGroup, "partition pause, longest",
+  "The longest time after the start-up in which a partition had no working owner.",
+  .harm = wait, .why = Kind::pause, .related = "partition_pause rebalance_pause")
+KAFKASIM_FIGURE(pause_on_assigned, pauses, part, kGroups, "in on.assigned",
+  "The part of the longest partition pause in which the new owner ran its listener.",
+  .presence = detail)
+KAFKASIM_FIGURE(pause_sum, pauses, time, kGroups, "partition pauses, sum",
+  "The sum of the pauses of all partitions after the start-up.",
+  .presence = if_notable, .harm = wait, .why = Kind::pause, .problem = Listing::none,
+  .related = "paused_partition_seconds")
+KAFKASIM_FIGURE(delivery_gap, pauses, time, kGroups, "gap with unread records, max",
+  "The longest time in which a partition had unread records and poll() returned none.",
+  .presence = if_notable, .harm = wait, .why = Kind::outage, .related = "gap partition_gap")
+KAFKASIM_FIGURE(recovery, pauses, time, kGroups, "pause and catch-up, longest",
+  "The longest time from a partition losing its owner until the new owner had caught up.",
+  .presence = detail, .why = Kind::pause)
+KAFKASIM_FIGURE(recovery_detection, pauses, part, kGroups, "until the group reacts",
+  "The part of `recovery` in which the coordinator of the consumer protocol had not reacted yet.",
+  .presence = detail, .id = "recovery_part.detection")
+KAFKASIM_FIGURE(recovery_notice, pauses, part, kGroups, "until the new owner starts to rejoin",
+  "The part of `recovery` in which the new owner had not started to rejoin.",
+  .presence = detail, .id = "recovery_part.notice")
+KAFKASIM_FIGURE(recovery_commit, pauses, part, kGroups, "offset commit",
+  "The part of `recovery` in which the new owner waited for its offset commit.",
+  .presence = detail, .id = "recovery_part.commit")
+KAFKASIM_FIGURE(recovery_listeners, pauses, part, kGroups, "rebalance listeners",
+  "The part of `recovery` in which the previous or the new owner ran a listener.",
+  .presence = detail, .id = "recovery_part.listeners")
+KAFKASIM_FIGURE(recovery_join, pauses, part, kGroups, "JoinGroup, until all have joined",
+  "The part of `recovery` in which the new owner waited for the other members.",
+  .presence = detail, .id = "recovery_part.join")
+KAFKASIM_FIGURE(recovery_sync, pauses, part, kGroups, "SyncGroup, until the assignment",
+  "The part of `recovery` in which the new owner waited for the assignment.",
+  .presence = detail, .id = "recovery_part.sync")
+KAFKASIM_FIGURE(recovery_target, pauses, part, kGroups, "until the new target assignment",
+  "The part of `recovery` in which the coordinator had not computed the target assignment.",
+  .presence = detail, .id = "recovery_part.target")
+KAFKASIM_FIGURE(recovery_heartbeat, pauses, part, kGroups, "new owner's next heartbeat and poll",
+  "The part of `recovery` in which the new owner had not yet received and taken over the partition.",
+  .presence = detail, .id = "recovery_part.heartbeat")
+KAFKASIM_FIGURE(recovery_first_fetch, pauses, part, kGroups, "first fetch",
+  "The part of `recovery` in which the new owner waited for its first records.",
+  .presence = detail, .id = "recovery_part.first_fetch")
+KAFKASIM_FIGURE(recovery_catch_up, pauses, part, kGroups, "catch-up",
+  "The part of `recovery` in which the new owner consumed the waiting records.",
+  .presence = detail, .id = "recovery_part.catch_up")
+KAFKASIM_FIGURE(rebalances, pauses, count, kGroups, "rebalances, with start-up",
+  "The rebalances after the one that formed the group, also during its start-up.",
+  .presence = detail, .id = "rebalances_with_start_up", .why = Kind::pause)
+KAFKASIM_FIGURE(pause_with_start_up, pauses, time, kGroups, "partition pause, longest, with start-up",
+  "The longest partition pause of the whole run.",
+  .presence = detail, .why = Kind::pause)
+KAFKASIM_FIGURE(dead, pauses, time, kRun, "no running leader, worst partition",
+  "The longest total time in which one partition had no running leader.",
+  .presence = detail, .harm = wait, .why = Kind::outage, .problem = Listing::none, .related = "offline")
+KAFKASIM_FIGURE(under_min_isr_time, pauses, time, kRun, "under min ISR, worst partition",
+  "The longest total time in which one partition's ISR was below min.insync.replicas.",
+  .presence = detail, .id = "under_min_isr", .harm = wait, .why = Kind::outage, .problem = Listing::none)
+
+// Lag
+KAFKASIM_FIGURE(peak_lag, lag, peak, kGroups, "lag, peak",
+  "The most records in the log that the group had not processed, after its start-up.",
+  .presence = fixed, .id = "max_backlog", .former_label = "unprocessed in the log, peak",
+  .harm = wait, .why = Kind::lag, .problem = Listing::none,
+  .related = "backlog position_lag time_lag")
+KAFKASIM_FIGURE(peak_committed_lag, lag, peak, kGroup | kRealGroup, "committed lag, peak",
+  "The highest sum of high watermark minus committed offset after the start-up, as Kafka's tools show it.",
+  .presence = fixed, .id = "max_lag", .why = Kind::lag, .related = "lag committed_lag stable_lag")
+KAFKASIM_FIGURE(peak_share_lag, lag, peak, kShareGroup, "share group lag, peak",
+  "The highest lag of a share group after its start-up, as Kafka's tools show it.",
+  .presence = fixed, .id = "max_lag", .why = Kind::lag)
+KAFKASIM_FIGURE(peak_committed_lag_with_start_up, lag, peak, kGroup, "committed lag, peak, with start-up",
+  "The highest committed lag of the whole run.",
+  .presence = detail, .id = "max_lag_with_start_up", .why = Kind::lag)
+KAFKASIM_FIGURE(committed_lag_at_end_of_load, lag, peak, kGroup, "committed lag, end of load",
+  "The committed lag when the producers stopped.",
+  .presence = detail, .id = "lag_at_end_of_load", .why = Kind::lag)
+KAFKASIM_FIGURE(committed_lag_at_end, lag, count, kRealGroup, "committed lag at the end",
+  "The committed lag of a real group when the run ended.",
+  .presence = fixed, .id = "lag", .source = {"lag"}, .why = Kind::lag)
+KAFKASIM_FIGURE(unread, lag, count, kReaders | kApplication, "unread at the end",
+  "The records after the group's position when the run ended.",
+  .source = {"unread"}, .harm = records_missing, .why = Kind::lag)
+KAFKASIM_FIGURE(waiting, lag, count, kPipeline, "inputs not yet processed",
+  "The input records that a pipeline had not reached when the run ended.",
+  .why = Kind::lag)
+KAFKASIM_FIGURE(acquired, lag, count, kShareGroup, "still acquired at the end",
+  "The records that members of a share group still held when the run ended.",
+  .source = {"acquired"})
+KAFKASIM_FIGURE(unconsumed, lag, count, kQueue, "queued without a consumer",
+  "The messages at the end in a queue that has no consumers.")
+
+// Latency
+KAFKASIM_FIGURE(median_latency, latency, time, kProducers, "send to ack, median",
+  "The median of the produce latency, from send() to the acknowledgement.",
+  .presence = fixed, .harm = wait, .why = Kind::latency, .related = "latency")
+KAFKASIM_FIGURE(p99_latency, latency, time, kProducers, "send to ack, p99",
+  "The 99th percentile of the produce latency, from send() to the acknowledgement.",
+  .presence = if_notable, .harm = wait, .why = Kind::latency, .problem = Listing::none)
+KAFKASIM_FIGURE(max_latency, latency, time, kProducers, "send to ack, max",
+  "The maximum of the produce latency, from send() to the acknowledgement.",
+  .presence = if_notable, .harm = wait, .why = Kind::outage)
+KAFKASIM_FIGURE(mean_latency, latency, time, kProducers, "send to ack, mean",
+  "The mean of the produce latency, from send() to the acknowledgement.",
+  .presence = detail, .why = Kind::latency)
+KAFKASIM_FIGURE(latency_client_queue, latency, part, kProducers, "batching and buffering",
+  "The part of `mean_latency` before the first attempt to send a record.",
+  .presence = detail, .id = "latency_part.client_queue")
+KAFKASIM_FIGURE(latency_retries, latency, part, kProducers, "retries and backoff",
+  "The part of `mean_latency` from the first attempt to the last.",
+  .presence = detail, .id = "latency_part.retries")
+KAFKASIM_FIGURE(latency_network, latency, part, kProducers, "network",
+  "The part of `mean_latency` that the request and the response spend in the network.",
+  .presence = detail, .id = "latency_part.network")
+KAFKASIM_FIGURE(latency_broker_queue, latency, part, kProducers, "broker request queue",
+  "The part of `mean_latency` before an I/O thread takes the request.",
+  .presence = detail, .id = "latency_part.broker_queue")
+KAFKASIM_FIGURE(latency_append, latency, part, kProducers, "log append",
+  "The part of `mean_latency` in which the leader appends the batch.",
+  .presence = detail, .id = "latency_part.append")
+KAFKASIM_FIGURE(latency_replication, latency, part, kProducers, "replication",
+  "The part of `mean_latency` in which the leader waits for its followers.",
+  .presence = detail, .id = "latency_part.replication")
+KAFKASIM_FIGURE(latency_purgatory, latency, part, kProducers, "other partitions of the request",
+  "The part of `mean_latency` in which the response waits for other partitions.",
+  .presence = detail, .id = "latency_part.purgatory")
+KAFKASIM_FIGURE(latency_compression, latency, part, kProducers, "compression in the producer",
+  "The part of `mean_latency` in which the producer compresses the batches.",
+  .presence = detail, .id = "latency_part.compression")
+KAFKASIM_FIGURE(latency_throttled, latency, part, kProducers, "throttled by a quota",
+  "The part of `mean_latency` in which a quota throttles the connection.",
+  .presence = detail, .id = "latency_part.throttled")
+KAFKASIM_FIGURE(median_request_latency, latency, time, kApplication, "first request to ack, median",
+  "The median of the time from a real application's first request with a record to its acknowledgement.",
+  .id = "median_latency", .why = Kind::latency)
+KAFKASIM_FIGURE(p99_request_latency, latency, time, kApplication, "first request to ack, p99",
+  "The 99th percentile of the time from a real application's first request with a record to its acknowledgement.",
+  .id = "p99_latency", .why = Kind::latency)
+KAFKASIM_FIGURE(max_request_latency, latency, time, kApplication, "first request to ack, max",
+  "The maximum of the time from a real application's first request with a record to its acknowledgement.",
+  .id = "max_latency", .why = Kind::latency)
+KAFKASIM_FIGURE(median_end_to_end, latency, time, kGroups, "send to delivery, median",
+  "The median of the end-to-end latency after the start-up, from send() until poll() first returns the record.",
+  .presence = fixed, .harm = wait, .why = Kind::latency, .related = "first_delivery end_to_end")
+KAFKASIM_FIGURE(p99_end_to_end, latency, time, kGroups, "send to delivery, p99",
+  "The 99th percentile of the end-to-end latency after the start-up, from send() until poll() first returns the "
+  "record.",
+  .presence = fixed, .harm = wait, .why = Kind::latency, .problem = Listing::none)
+KAFKASIM_FIGURE(max_end_to_end, latency, time, kGroups | kRealGroup, "send to delivery, max",
+  "The maximum of the end-to-end latency after the start-up, from send() until poll() first returns the record.",
+  .presence = fixed, .harm = wait, .why = Kind::outage)
+KAFKASIM_FIGURE(median_time_to_processed, latency, time, kGroups, "send to processed, median",
+  "The median of the time from send() until the group first finishes the record, after the start-up.",
+  .presence = if_notable, .why = Kind::latency)
+KAFKASIM_FIGURE(p99_time_to_processed, latency, time, kGroups, "send to processed, p99",
+  "The 99th percentile of the time from send() until the group first finishes the record, after the start-up.",
+  .presence = detail, .why = Kind::latency)
+KAFKASIM_FIGURE(max_time_to_processed, latency, time, kGroups, "send to processed, max",
+  "The maximum of the time from send() until the group first finishes the record, after the start-up.",
+  .presence = if_notable, .harm = wait, .why = Kind::latency, .related = "time_to_processed")
+KAFKASIM_FIGURE(median_all_deliveries, latency, time, kGroups, "send to any delivery, median",
+  "The median of the end-to-end latency after the start-up, with redeliveries and duplicates.",
+  .presence = detail, .why = Kind::latency)
+KAFKASIM_FIGURE(p99_all_deliveries, latency, time, kGroups, "send to any delivery, p99",
+  "The 99th percentile of the end-to-end latency after the start-up, with redeliveries and duplicates.",
+  .presence = detail, .why = Kind::latency)
+KAFKASIM_FIGURE(max_all_deliveries, latency, time, kGroups, "send to any delivery, max",
+  "The maximum of the end-to-end latency after the start-up, with redeliveries and duplicates.",
+  .presence = detail, .why = Kind::latency)
+KAFKASIM_FIGURE(max_in_start_up, latency, time, kGroups, "send to delivery, max in start-up",
+  "The highest end-to-end latency during the start-up of the group.",
+  .presence = detail, .why = Kind::latency)
+KAFKASIM_FIGURE(median_end_to_end_with_start_up, latency, time, kGroups, "send to delivery, median, with start-up",
+  "The median of the end-to-end latency of the whole run.",
+  .presence = detail, .id = "end_to_end_with_start_up.median", .why = Kind::latency)
+KAFKASIM_FIGURE(p99_end_to_end_with_start_up, latency, time, kGroups, "send to delivery, p99, with start-up",
+  "The 99th percentile of the end-to-end latency of the whole run.",
+  .presence = detail, .id = "end_to_end_with_start_up.p99", .why = Kind::latency)
+KAFKASIM_FIGURE(max_end_to_end_with_start_up, latency, time, kGroups, "send to delivery, max, with start-up",
+  "The maximum of the end-to-end latency of the whole run.",
+  .presence = detail, .id = "end_to_end_with_start_up.max", .why = Kind::latency)
+
+// Other
+KAFKASIM_FIGURE(awaited_rate, other, count, kProducers, "records/s with awaited sends",
+  "The records per second of a producer that waits for each acknowledgement.")
+KAFKASIM_FIGURE(compression_ratio, other, share, kProducers, "compressed size",
+  "The size of the producer's compressed batches, as a percentage of their size before.",
+  .presence = detail)
+KAFKASIM_FIGURE(assumed_payload, other, peak, kProducers, "payload assumed by default",
+  "The kind of data that the simulator compressed, because the scenario has no `payload`.",
+  .presence = detail, .is_metric = false)
+KAFKASIM_FIGURE(recompressed, other, count, kProducers, "batches recompressed by the leader",
+  "The batches that the leader compressed with the codec of the topic.",
+  .presence = detail, .source = {"recompressed"})
+KAFKASIM_FIGURE(schemas, other, peak, kProducers | kGroups, "schemas",
+  "The schema versions that the client wrote or read.",
+  .presence = detail, .is_metric = false)
+KAFKASIM_FIGURE(committed_transactions, other, count, kApplication, "transactions committed",
+  "The transactions that a real application committed.",
+  .source = {"committed_transactions"})
+KAFKASIM_FIGURE(aborted_transactions, other, count, kApplication, "transactions aborted",
+  "The transactions of a real application that were aborted.",
+  .source = {"aborted_transactions"})
+KAFKASIM_FIGURE(error_responses, other, count, kApplication, "error responses",
+  "The responses with one error that a real application got to one kind of request.",
+  .is_metric = false)
+KAFKASIM_FIGURE(injected_errors, other, count, kApplication, "injected errors",
+  "The error responses to a real application that `reject` injected.",
+  .is_metric = false)
+KAFKASIM_FIGURE(throttled_responses, other, count, kApplication, "responses throttled by a quota",
+  "The responses to a real application that had a throttle time.")
+KAFKASIM_FIGURE(rejected_connections, other, problem, kApplication,
+  "connections closed for bad input or a failed authentication",
+  "The connections of a real application that the broker closed because of what it sent.")
+KAFKASIM_FIGURE(behind, other, time, kRun, "most time behind the wall clock",
+  "The longest time by which `serve` was late.",
+  .presence = if_notable)
+KAFKASIM_FIGURE(note, other, note, kRun, "note",
+  "A sentence below the table, without which a figure would mislead.",
+  .is_metric = false)
+// clang-format on
