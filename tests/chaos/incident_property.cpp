@@ -50,7 +50,7 @@ class IncidentCheck {
     // The figure of a delivery can be rounded like the table's, and that of a producer covers all its instances.
     const bool is_equal = longest >= metric && (is_of_instance || longest - metric <= metric / 1000);
     require(metric < result_.shortest_incident || is_equal,
-            std::string{metric_of(measure)} + " of " + client + " is " + sim::short_duration(metric) +
+            std::string{id_of(figure_of(measure))} + " of " + client + " is " + sim::short_duration(metric) +
                 ", and in the incidents " + sim::short_duration(longest));
   }
 

@@ -14,53 +14,16 @@ namespace {
 
 constexpr std::size_t kPrintedColumns = 80;
 
-struct PrintedFigure {
-  std::string_view metric;  // of its problem
-  const char* label;        // the message "summary.row.LABEL"
-  bool needs_entry = true;  // unless it is 0, or a time below 1 s
-  const char* statistic = "";
-};
+using sim::Figure;
 
-constexpr PrintedFigure kPrintedFigures[] = {
-    {"lost", "lost"},
-    {"failed", "failed"},
-    {"not_taken", "not-taken"},
-    {"failed_in_log", "failed-in-log"},
-    {"indeterminate", "indeterminate", false},
-    {"duplicated", "duplicated"},
-    {"reordered", "reordered"},
-    {"split_keys", "split-keys"},
-    {"outage", "gap"},
-    {"max_latency", "produce-latency", false, "max"},
-    {"median_latency", "produce-latency", false, "median"},
-    {"never_processed", "never-processed"},
-    {"missed", "missed"},
-    {"given_up", "given-up"},
-    {"skipped", "skipped"},
-    {"before_start", "before-start", false},
-    {"deleted_before_start", "deleted-before-start", false},
-    {"redelivered", "redelivered"},
-    {"processed_again", "processed-again", false},
-    {"processed_out_of_order", "processed-out-of-order", false},
-    {"out_of_key_order", "out-of-key-order", false},
-    {"max_time_to_processed", "time-to-processed", false, "max"},
-    {"aborted_reads", "aborted-reads"},
-    {"unread", "unread", false},
-    {"pause", "pause"},
-    {"max_end_to_end", "end-to-end", false, "max"},
-    {"median_end_to_end", "end-to-end", false, "median"},
-    {"delivery_gap", "delivery-gap", false},
-    {"blocked", "blocked", false},
-    {"twice", "effect-twice"},
-    {"unfounded", "effect-aborted"},
-    {"missing", "effect-missing"},
-    {"overcounted", "overcounted"},
-    {"undercounted", "undercounted"},
-};
+// Result has an entry for each of these, unless it is 0 or a time below 1 s.
+constexpr Figure kNeedsEntry[] = {
+    Figure::lost,      Figure::failed,     Figure::not_taken,   Figure::failed_in_log,   Figure::duplicated,
+    Figure::reordered, Figure::split_keys, Figure::outage,      Figure::never_processed, Figure::missed,
+    Figure::given_up,  Figure::skipped,    Figure::redelivered, Figure::aborted_reads,   Figure::pause,
+    Figure::twice,     Figure::unfounded,  Figure::missing,     Figure::overcounted,     Figure::undercounted};
 
-std::string printed_label(const std::string& id, const char* statistic = "") {
-  return sim::say("summary.row." + id, {{"statistic", statistic}});
-}
+std::string printed_label(Figure figure) { return std::string{row_of(figure).label}; }
 
 // The parts that are not blank, without their leading blanks.
 std::vector<std::string> printed_parts(const std::string& text, const std::string& separator) {
@@ -94,7 +57,7 @@ struct PrintedSummary {
   // The table names the clients of a row only if they differ, so the measurements say whose rows these are.
   void assign_cells(const sim::Result& result, sim::RowLevel shown) {
     for (const sim::Measurement& row : sim::measurements_of(result)) {
-      const std::string label = row.label().text();
+      const std::string label = row.label();
       const std::string client = row.role == sim::ClientRole::group_producers
                                      ? sim::say("summary.client.group-producers", {{"name", row.client}})
                                      : row.client;
@@ -143,11 +106,10 @@ class PrintedTableCheck {
     fixed_rows_are_there(summary, all_figures);
     for (const sim::Problem& problem : result_.problems) total_is_in_the_table(summary, problem);
     for (auto& [client, row] : summary.cells)
-      for (const PrintedFigure& figure : kPrintedFigures)
-        if (const std::string& cell = row[printed_label(figure.label, figure.statistic)];
-            figure.needs_entry && is_harm(cell))
-          require(has_entry(summary, client, figure.metric, cell),
-                  "Result has no entry for " + std::string{figure.metric} + " of " + client + ", " + cell);
+      for (const Figure figure : kNeedsEntry)
+        if (const std::string& cell = row[printed_label(figure)]; is_harm(cell))
+          require(has_entry(summary, client, figure, cell),
+                  "Result has no entry for " + figure_call(figure, client) + ", " + cell);
   }
 
  private:
@@ -163,35 +125,32 @@ class PrintedTableCheck {
   }
 
   void fixed_rows_are_there(PrintedSummary& summary, bool all_figures) {
-    const auto has_rows = [&](const std::string& name, std::initializer_list<const char*> ids) {
+    using enum Figure;
+    const auto has_rows = [&](const std::string& name, std::initializer_list<Figure> figures) {
       const std::string client = name.substr(0, name.find('/'));
-      for (const char* id : ids) {
-        bool found = summary.cells[client].contains(printed_label(id, "median"));
-        const bool has_percentiles = std::string_view{id} == "produce-latency"
-                                         ? all_figures && sim::find_figures(result_.produce_latency, name)->p99 > 0s
-                                         : std::string_view{id} == "end-to-end";
-        if (has_percentiles)
-          for (const char* statistic : {"p99", "max"})
-            found = found && summary.cells[client].contains(printed_label(id, statistic));
-        require(found, client + " lacks the row " + id);
-      }
+      for (const Figure figure : figures)
+        require(summary.cells[client].contains(printed_label(figure)),
+                client + " lacks the row " + printed_label(figure));
     };
-    for (const auto& [name, figures] : result_.records)
-      if (figures["sent"] > 0)
-        has_rows(name, {"acked", "failed", "lost", "duplicated", "reordered", "gap", "produce-latency"});
-    for (const auto& [name, figures] : result_.delivery) {
-      has_rows(name, {"redelivered", "max-backlog", figures.share ? "share-lag" : "max-lag"});
-      if (sim::find_figures(result_.start_ups, name)->latency.count > 0) has_rows(name, {"end-to-end"});
-      if (!figures.share) has_rows(name, {"rebalances"});
-      if (!figures.share && sim::find_figures(result_.start_ups, name)->rebalances > 0) has_rows(name, {"pause"});
-      if (all_figures && figures["delivered"] > 0) has_rows(name, {"delivered"});
-      if (all_figures && !figures.share && sim::find_figures(result_.lag, name)->with_traffic.value_or(0) > 0)
-        has_rows(name, {"final-lag"});
+    for (const auto& [name, figures] : result_.records) {
+      if (figures["sent"] == 0) continue;
+      has_rows(name, {acked, failed, lost, duplicated, reordered, outage, median_latency});
+      if (all_figures && sim::find_figures(result_.produce_latency, name)->p99 > 0s)
+        has_rows(name, {p99_latency, max_latency});
     }
-    for (const auto& [name, figures] : result_.effects)
-      has_rows(name, {"effect-once", "effect-twice", "effect-missing"});
-    for (const auto& [name, figures] : result_.senders) has_rows(name, {"acked", "failed", "lost"});
-    for (const auto& [name, figures] : result_.receivers) has_rows(name, {"delivered", "redelivered", "processed"});
+    for (const auto& [name, figures] : result_.delivery) {
+      has_rows(name, {redelivered, peak_lag, figures.share ? peak_share_lag : peak_committed_lag});
+      if (sim::find_figures(result_.start_ups, name)->latency.count > 0)
+        has_rows(name, {median_end_to_end, p99_end_to_end, max_end_to_end});
+      if (!figures.share) has_rows(name, {rebalances_after_start_up});
+      if (!figures.share && sim::find_figures(result_.start_ups, name)->rebalances > 0) has_rows(name, {pause});
+      if (all_figures && figures["delivered"] > 0) has_rows(name, {delivered});
+      if (all_figures && !figures.share && sim::find_figures(result_.lag, name)->with_traffic.value_or(0) > 0)
+        has_rows(name, {committed_lag_at_end_of_load});
+    }
+    for (const auto& [name, figures] : result_.effects) has_rows(name, {once, twice, missing});
+    for (const auto& [name, figures] : result_.senders) has_rows(name, {acked, failed, lost});
+    for (const auto& [name, figures] : result_.receivers) has_rows(name, {delivered, redelivered, processed});
   }
 
   void total_is_in_the_table(PrintedSummary& summary, const sim::Problem& problem) {
@@ -202,10 +161,7 @@ class PrintedTableCheck {
       require(sum == problem.total && problem.unexplained >= 0,
               "the parts are " + sim::grouped(sum) + ": " + statement);
     if (problem.figure == Figure::none) return;
-    std::string cell;
-    for (const PrintedFigure& figure : kPrintedFigures)
-      if (figure.metric == problem.metric)
-        cell = summary.cells[problem.client][printed_label(figure.label, figure.statistic)];
+    const std::string cell = summary.cells[problem.client][printed_label(problem.figure)];
     const std::string total =
         is_time(problem.kind) ? sim::short_duration(Duration{problem.total}) : sim::grouped(problem.total);
     require(cell == total || is_shared_cell(cell, problem), "the table has '" + cell + "': " + statement);
@@ -215,33 +171,32 @@ class PrintedTableCheck {
   bool is_shared_cell(const std::string& cell, const sim::Problem& problem) const {
     for (const sim::Measurement& row : sim::measurements_of(result_))
       if (const Duration time{row.value.number};
-          row.name() == problem.metric && cell == "~" + sim::short_duration(time) && time < 1s &&
+          row.type->figure == problem.figure && cell == "~" + sim::short_duration(time) && time < 1s &&
           problem.total <= time.count() && time.count() - problem.total <= time.count() / 10)
         return true;
     return false;
   }
 
   // The property `incidents` checks that Result prints these figures, and that no longer wait is missing.
-  bool is_in_incident(const std::string& client, std::string_view metric, const std::string& cell) const {
+  bool is_in_incident(const std::string& client, Figure metric, const std::string& cell) const {
     for (const sim::Incident& incident : result_.incidents)
       for (const sim::IncidentFigure& figure : incident.figures)
-        if (figure.client == client && id_of(figure_of(figure.measure)) == metric &&
-            sim::short_duration(figure.time) == cell)
+        if (figure.client == client && figure_of(figure.measure) == metric && sim::short_duration(figure.time) == cell)
           return true;
     // A wait that a setting such as linger.ms causes is no incident.
     for (const sim::Measurement& row : sim::measurements_of(result_))
-      if (metric == "outage" && row.name() == metric && row.client == client)
+      if (metric == Figure::outage && row.type->figure == metric && row.client == client)
         return Duration{row.value.number} < result_.shortest_incident;
     return false;
   }
 
   // Result names only the worst clients of a problem, so the others must have their entry with --metrics all.
-  bool has_entry(const PrintedSummary& summary, const std::string& client, std::string_view metric,
+  bool has_entry(const PrintedSummary& summary, const std::string& client, Figure metric,
                  const std::string& cell) const {
     if (is_in_incident(client, metric, cell)) return true;
     bool has_worse_client = false;
     for (const sim::Problem& problem : result_.problems) {
-      if (problem.metric != metric) continue;
+      if (problem.figure != metric) continue;
       has_worse_client = has_worse_client || problem.client != client;
       const std::string statement = problem.statement.text();
       if (problem.client != client || statement.find(cell) == std::string::npos) continue;

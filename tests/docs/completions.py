@@ -20,6 +20,9 @@ LISTS = {
     ("rules", "TO"): "releases",
     ("*", "SOURCE"): "lessons",
 }
+# These commands also complete the figures. The scripts ask the program for them, so a new figure changes no script.
+WITH_FIGURES = {"why", "explain", "metrics"}
+FIGURES = r"""kafkasim metrics figures 2>/dev/null | sed -n 's/^  \([a-z0-9_]*\)(.*/\1/p'"""
 ASSIGNORS = ("range", "roundrobin", "sticky", "cooperative-sticky", "uniform", "server-range")
 
 
@@ -30,6 +33,7 @@ class Values:
     paths: str = ""  # "files", "dirs" or none
     shared: str = ""  # the name of a list that several options use
     words: tuple = ()
+    figures: bool = False
 
 
 @dataclasses.dataclass(frozen=True)
@@ -63,7 +67,8 @@ def option_of(command, row):
     paths = "files" if (command, name) in {("exercise", "WORD"), ("drill", "WORD")} else PATHS.get(placeholder, "")
     choices = re.search(r"\{(.*)\}", row["type"])
     words = choices[1].split(",") if choices else ASSIGNORS if name == "ASSIGNOR" else ()
-    values = Values(paths, shared, tuple(words)) if placeholder else None
+    has_figures = command in WITH_FIGURES and shared in {"problems", "metrics"}
+    values = Values(paths, shared, tuple(words), has_figures) if placeholder else None
     return Option(name, tuple(row["spellings"]), first_sentence(row["text"]), values, row["names"].endswith("..."))
 
 
@@ -98,10 +103,12 @@ def wrapped(words, indent, ending=""):
 def bash(tables):
     def fill(values):
         words = " ".join([*values.words, *(["$" + values.shared] if values.shared else [])])
+        words += " $(_kafkasim_figures)" if values.figures else ""
         return f'paths={values.paths or "none"} words="{words}"'
 
     lines = ["# bash completion of kafkasim", HEADER,
-             '_kafkasim_takes_value() { [[ $with_value =~ (^|[[:space:]])"$1"($|[[:space:]]) ]]; }', "_kafkasim() {"]
+             '_kafkasim_takes_value() { [[ $with_value =~ (^|[[:space:]])"$1"($|[[:space:]]) ]]; }',
+             f"_kafkasim_figures() {{ {FIGURES}; }}", "_kafkasim() {"]
     for name, words in lists_of(tables).items():
         lines += [f'  local {name}="', wrapped(words, "    ") + '"']
     lines += [
@@ -161,10 +168,11 @@ def quoted(text):
 def zsh(tables):
     def action(values):
         words = " ".join([*values.words, *(["$" + values.shared] if values.shared else [])])
+        words += " $(_kafkasim_figures)" if values.figures else ""
         paths = {"files": "_files", "dirs": "_files -/", "": ""}[values.paths]
         return "{" + "; ".join(filter(None, [words and f"compadd -- {words}", paths])) + "}" if words or paths else " "
 
-    lines = ["#compdef kafkasim", "# zsh completion of kafkasim", HEADER]
+    lines = ["#compdef kafkasim", "# zsh completion of kafkasim", HEADER, f"_kafkasim_figures() {{ {FIGURES}; }}"]
     for name, words in lists_of(tables).items():
         lines += [f"local -a {name}=(", wrapped(words, "  "), ")"]
     commands = commands_of(tables)
@@ -186,6 +194,7 @@ def zsh(tables):
 def fish(tables):
     def offer(values):
         words = " ".join([*values.words, *([f"$__kafkasim_{values.shared}"] if values.shared else [])])
+        words += " (__kafkasim_figures)" if values.figures else ""
         words += " (__fish_complete_directories)" if values.paths == "dirs" else ""
         return (" -F" if values.paths == "files" else " -f") + (f" -a '{words.strip()}'" if words else "")
 
@@ -196,7 +205,7 @@ def fish(tables):
     for name, words in lists_of(tables).items():
         lines += [f"set -g __kafkasim_{name} \\", wrapped(words, "    ", " \\")]
     lines += ["function __kafkasim_command", "    set -l words (commandline -opc)",
-              '    test "$words[2]" = $argv[1]', "end"]
+              '    test "$words[2]" = $argv[1]', "end", "function __kafkasim_figures", f"    {FIGURES}", "end"]
     lines += ["complete -c kafkasim -f", "complete -c kafkasim -n __fish_use_subcommand -l help -l version"]
     for command in commands_of(tables):
         start = f"complete -c kafkasim -n '__kafkasim_command {command.name}'"

@@ -134,6 +134,16 @@ class References:
             sections[metric["subject"]] += item(f"{calls} ({metric['kind']}, {metric['value']})", metric["doc"])
         return "\n".join(f"### {subject}\n\n{items}" for subject, items in sections.items())
 
+    def figures(self):
+        sections = collections.defaultdict(str)
+        for row in self.tables["figures"]:
+            if not row["is_detail"]:
+                remarks = filter(None, [row["call"] and f"`{row['call']}`", row["harm"].replace("_", " ")])
+                head = f"**{row['label']}** ({', '.join(remarks) or 'no metric'})"
+                sections[row["section"]] += item(head, row["doc"])
+        lists = "\n".join(f"{section.capitalize()}:\n\n{items}" for section, items in sections.items())
+        return lists + "\n`kafkasim metrics figures` also lists the figures that need `--metrics all`.\n"
+
     def settings(self, *section):
         rows = [row for row in self.tables["settings"] if row["section"] == " ".join(section) and row["modelled"]]
 

@@ -128,6 +128,19 @@ void write_metrics(JsonWriter& json) {
   json.end_array();
 }
 
+void write_figures(JsonWriter& json) {
+  json.key("figures").begin_array();
+  for (const FigureRow& row : figure_rows())
+    if (row.section != TableSection::scenario && row.kind != RowKind::note)
+      json.record({{"section", name(row.section)},
+                   {"label", row.label},
+                   {"call", row.is_metric ? figure_usage(row) : ""},
+                   {"is_detail", row.presence == RowPresence::detail},
+                   {"harm", name(row.harm)},
+                   {"doc", row.definition}});
+  json.end_array();
+}
+
 void write_settings(JsonWriter& json) {
   json.key("settings").begin_array();
   std::vector<KafkaSetting> settings{kafka_settings().begin(), kafka_settings().end()};
@@ -228,6 +241,7 @@ int main() {
   write_examples(json, program_examples());
   write_language(json);
   write_metrics(json);
+  write_figures(json);
   write_settings(json);
   write_limits(json);
   write_commands(json);

@@ -18,7 +18,7 @@ producers: { p: { topic: t, rate: 50/s, key: uniform(200) } }
 consumers: { g: { topics: [t], members: 3, process: 15ms, config: { auto.offset.reset: earliest } } }
 """
 FIXED = ["records acknowledged", "acknowledged, then lost", "sends that failed", "written out of order",
-         "duplicates in the log", "redeliveries", "write outage, longest", "rebalances", "unprocessed in the log, peak",
+         "duplicates in the log", "redeliveries", "write outage, longest", "rebalances", "lag, peak",
          "committed lag, peak", "send to ack, median", "send to delivery, median", "send to delivery, p99",
          "send to delivery, max"]
 WARM = "name: faults\nstart: warm\nduration: 30s\n"

@@ -37,7 +37,7 @@ kafkasim_unit_tests(sim
   serve/gateway/verdict_test.cpp serve/server/feed_pace_test.cpp serve/wire/wire_test.cpp ${security_tests})
 kafkasim_unit_tests(run
   run/check/burrow_test.cpp run/check/compaction_test.cpp run/check/counts_test.cpp run/check/delivery_test.cpp
-  run/disk/disk_queue_test.cpp run/progress/progress_test.cpp
+  run/disk/disk_queue_test.cpp run/figures/figures_test.cpp run/progress/progress_test.cpp
   run/expect/compile_test.cpp run/expect/entry_scopes_test.cpp run/expect/time_scopes_test.cpp
   run/history/histogram_test.cpp run/history/interval_set_test.cpp run/history/latency_split_test.cpp
   run/history/pause_parts_test.cpp run/history/payload_table_test.cpp run/history/run_meter_test.cpp

@@ -311,7 +311,7 @@ ParsedSubject read_subject(std::string_view text) {
     asked.number = occurrence.value_or(0);
     return {asked, ""};
   }
-  if (const FigureRow* row = find_figure(word)) {
+  if (const FigureRow* row = find_figure(word) != nullptr ? find_figure(word) : figure_of_metric(word)) {
     const bool is_numbered = row->figure == Figure::outage || row->figure == Figure::pause;
     if (occurrence && !is_numbered) return {asked, say("why.not-numbered")};
     return {{.kind = row->why,

@@ -372,7 +372,8 @@ std::span<const Template> rule_templates() {
        "the committed lag, which Kafka's tools call consumer lag, is the log end offset minus the committed offset. "
        "It includes records that were consumed and not yet committed"},
       {"rule.transaction-markers",
-       "a transaction marker takes an offset. A commit of the last record's offset + 1 therefore leaves a lag of 1"},
+       "a transaction marker takes an offset. A commit of the last record's offset + 1 therefore leaves a "
+       "committed lag of 1"},
       {"rule.told-to-go-forward", "a group never reads the records that it moves past"},
       {"rule.told-to-read-again", "a group receives all records again from the offset that it moves back to"},
       {"rule.failing-record",

@@ -251,7 +251,7 @@ std::span<const Template> story_templates() {
       {"story.unpaused", "{member} consumes {partitions#partition} again without a call of resume()"},
       {"story.pause-not-kept", "a rebalance revoked and reassigned the partitions, which clears pause()"},
       {"story.caught-up", "[{kind} ]group {group} has caught up"},
-      {"story.backlog-peak", "its unprocessed records peaked at {records} at {at}"},
+      {"story.backlog-peak", "its lag peaked at {records} at {at}"},
       {"story.caught-up-after-pause", "{member} has caught up on {partition}, {span} after its consumption stopped"},
       {"story.recovery.notice", "{span} until the consumer began to join"},
       {"story.recovery.detection", "{span} until the group reacted"},

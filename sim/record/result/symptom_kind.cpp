@@ -42,10 +42,21 @@ constexpr std::array<SymptomKindRow, kSymptomKinds> kSymptomKindRows = {{
 }};
 const SymptomKindRow& row(SymptomKind kind) { return kSymptomKindRows[static_cast<std::size_t>(kind)]; }
 
+// The sum of the counts that the table of figures gives to a kind of harm to records.
+std::int64_t harmed_records(std::span<const FieldRow> fields, std::span<const std::optional<std::int64_t>> values,
+                            SymptomKind kind) {
+  if (severity_of(kind) == SymptomSeverity::delay || kind == SymptomKind::split) return 0;
+  std::int64_t total = 0;
+  for (std::size_t i = 0; i < fields.size(); ++i)
+    if (const Figure figure = fields[i].figure;
+        figure != Figure::none && row_of(figure).why == kind && row_of(figure).is_problem())
+      total += values[i].value_or(0);
+  return total;
+}
+
+// The functions below leave out the records that suffer no lasting harm, or that two figures count.
 std::int64_t producer_amount(const RecordFigures& figures, SymptomKind kind) {
   switch (kind) {
-    case SymptomKind::lost:
-      return figures["lost"];
     case SymptomKind::failed:
       // A record that was still in flight at the end, or that was resent and stored, has not failed.
       return figures["lost_unacked"] - figures.under_way + figures["not_taken"];
@@ -55,21 +66,17 @@ std::int64_t producer_amount(const RecordFigures& figures, SymptomKind kind) {
       return figures["reordered"] > figures["duplicated"] ? figures["reordered"] : 0;  // duplicates alone do not count
     case SymptomKind::uncertain:
       return figures.uncertain;
-    case SymptomKind::duplicated:
-      return figures["duplicated"];
     case SymptomKind::outage:
       return figures["outage"];
     default:
-      return 0;
+      return harmed_records(figures.kRows, figures.values, kind);
   }
 }
 
 std::int64_t group_amount(const DeliveryFigures& figures, SymptomKind kind) {
   switch (kind) {
-    case SymptomKind::passed:
-      return figures["before_start"] + figures["deleted_before_start"];
     case SymptomKind::skipped:
-      return figures["skipped"] + figures["never_processed"] + figures["missed"] + figures.abandoned;
+      return harmed_records(figures.kRows, figures.values, kind) - figures["given_up"] + figures.abandoned;
     case SymptomKind::reordered:  // redeliveries alone do not count
       return std::max(
           {figures["processed_out_of_order"], figures["out_of_key_order"],
@@ -82,17 +89,13 @@ std::int64_t group_amount(const DeliveryFigures& figures, SymptomKind kind) {
     }
     case SymptomKind::outage:
       return figures.waited.count();
-    case SymptomKind::aborted:
-      return figures["aborted_reads"];
     default:
-      return 0;
+      return harmed_records(figures.kRows, figures.values, kind);
   }
 }
 
 std::int64_t real_group_amount(const OutsideGroupFigures& figures, SymptomKind kind) {
   switch (kind) {
-    case SymptomKind::skipped:
-      return figures["skipped"] + figures["unprocessed"];
     case SymptomKind::duplicated:
       return figures.repeats();
     case SymptomKind::pause:
@@ -100,12 +103,12 @@ std::int64_t real_group_amount(const OutsideGroupFigures& figures, SymptomKind k
     case SymptomKind::lag:
       return figures["unread"];
     default:
-      return 0;
+      return harmed_records(figures.kRows, figures.values, kind);
   }
 }
 
 std::int64_t sender_amount(const SenderFigures& figures, SymptomKind kind) {
-  return kind == SymptomKind::lost ? figures["lost"] : kind == SymptomKind::failed ? figures["failed"] : 0;
+  return kind == SymptomKind::failed ? figures["failed"] : harmed_records(figures.kRows, figures.values, kind);
 }
 
 std::int64_t receiver_amount(const ReceiverFigures& figures, SymptomKind kind) {

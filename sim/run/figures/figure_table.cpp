@@ -49,6 +49,7 @@ const FigureRow* figure_of_metric(std::string_view metric, ClientRole role) {
   const std::string word = " " + std::string{metric} + " ";
   const FigureRow* first = nullptr;
   for (const FigureRow& row : figure_table::kRows) {
+    if (row.section == TableSection::scenario || row.kind == RowKind::note || metric.empty()) continue;
     if (row.name != metric && row.id != metric &&
         (" " + std::string{row.related} + " ").find(word) == std::string::npos)
       continue;

@@ -96,6 +96,9 @@ function __kafkasim_command
     set -l words (commandline -opc)
     test "$words[2]" = $argv[1]
 end
+function __kafkasim_figures
+    kafkasim metrics figures 2>/dev/null | sed -n 's/^  \([a-z0-9_]*\)(.*/\1/p'
+end
 complete -c kafkasim -f
 complete -c kafkasim -n __fish_use_subcommand -l help -l version
 complete -c kafkasim -n __fish_use_subcommand -a run -d 'Run scenarios and print a summary'
@@ -147,7 +150,7 @@ complete -c kafkasim -n '__kafkasim_command exercise' -l max-events -r -f -d 'St
 complete -c kafkasim -n '__kafkasim_command exercise' -l timeout -r -f -d 'Stop with exit status 4 after this real time, such as 30s or 5min'
 complete -c kafkasim -n '__kafkasim_command exercise' -l help -d 'Print the help'
 complete -c kafkasim -n __fish_use_subcommand -a explain -d 'Explain a term, setting, error or metric'
-complete -c kafkasim -n '__kafkasim_command explain' -f -a '$__kafkasim_metrics'
+complete -c kafkasim -n '__kafkasim_command explain' -f -a '$__kafkasim_metrics (__kafkasim_figures)'
 complete -c kafkasim -n '__kafkasim_command explain' -l help -d 'Print the help'
 complete -c kafkasim -n __fish_use_subcommand -a list -d 'Answer a question, and search the lessons'
 complete -c kafkasim -n '__kafkasim_command list' -f -a '$__kafkasim_lessons'
@@ -168,7 +171,7 @@ complete -c kafkasim -n '__kafkasim_command drill' -l timeout -r -f -d 'Stop wit
 complete -c kafkasim -n '__kafkasim_command drill' -l help -d 'Print the help'
 complete -c kafkasim -n __fish_use_subcommand -a why -d 'Explain a problem and try fixes'
 complete -c kafkasim -n '__kafkasim_command why' -F -a '$__kafkasim_lessons'
-complete -c kafkasim -n '__kafkasim_command why' -f -a '$__kafkasim_problems'
+complete -c kafkasim -n '__kafkasim_command why' -f -a '$__kafkasim_problems (__kafkasim_figures)'
 complete -c kafkasim -n '__kafkasim_command why' -l of -r -f -d 'The affected producer or consumer group'
 complete -c kafkasim -n '__kafkasim_command why' -l seeds -r -f -d 'Confirm each fix with N more random seeds that show the problem (default'
 complete -c kafkasim -n '__kafkasim_command why' -l all -d 'Also list the changes that have no effect'
@@ -349,7 +352,7 @@ complete -c kafkasim -n '__kafkasim_command rules' -f -a '$__kafkasim_releases'
 complete -c kafkasim -n '__kafkasim_command rules' -l json -d 'Print JSON'
 complete -c kafkasim -n '__kafkasim_command rules' -l help -d 'Print the help'
 complete -c kafkasim -n __fish_use_subcommand -a metrics -d 'List the metrics for expect, show, when and wait'
-complete -c kafkasim -n '__kafkasim_command metrics' -f -a '$__kafkasim_metrics'
+complete -c kafkasim -n '__kafkasim_command metrics' -f -a '$__kafkasim_metrics (__kafkasim_figures)'
 complete -c kafkasim -n '__kafkasim_command metrics' -l help -d 'Print the help'
 complete -c kafkasim -n __fish_use_subcommand -a schema -d 'Print the JSON Schema of scenario files'
 complete -c kafkasim -n '__kafkasim_command schema' -l help -d 'Print the help'

@@ -305,7 +305,10 @@ class HarmFinder {
     if (is_one_of(" lost ") && arguments().empty())
       for (const SenderSpec& sender : view_.scenario().senders)
         try_form("lost(" + sender.name + ")" + parts_.bound, {"warning.only.topics"});
-    if (is_one_of(" lost duplicated reordered ") && view_.scenario().senders.empty())
+    const std::vector<Checked>& failures = checked_[harm_of("failed")];
+    const bool shows_failures =
+        is_shown_ && std::any_of(failures.begin(), failures.end(), [](const Checked& one) { return one.shows_harm; });
+    if (is_one_of(" lost duplicated reordered ") && view_.scenario().senders.empty() && !shows_failures)
       try_form("acked(" + arguments() + ") > 0", {"warning.only.nothing-acknowledged"});
     if (is_one_of(" skipped never_processed redelivered processed_again out_of_order out_of_key_order "))
       try_form("delivered(" + metric_->name.subject.group + ") > 0", {"warning.only.nothing-delivered"});
@@ -378,10 +381,7 @@ class HarmFinder {
       if (other.is_of_range && line_->scope.kind != ScopeKind::plain) continue;  // each range must see its own harm
       if (!client.empty() && !other.client.empty() && client != other.client) continue;
       const bool is_comparable = other.value.kind == line->test.right.value.kind && other.value.number > 0;
-      if (other.shows_harm ||
-          (is_shown_ && !other.is_shown && other.value == evaluate_line(*line, view_, &verdict_).measured) ||
-          (is_comparable && is_upper_bound(*line) && !holds_for(*line, other.value)))
-        return;
+      if (other.shows_harm || (is_comparable && is_upper_bound(*line) && !holds_for(*line, other.value))) return;
     }
     const ConditionParts meant = parts_of_condition(form);
     found_ = {line_->place,

@@ -90,7 +90,7 @@ TEST_CASE("the problem of indeterminate records says how many of them are in the
   const Result result = analyzed(
       "name: x\nduration: 10s\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 50/s } }\n"
       "timeline: [{ at: 3s, hold: Produce response, to: p, for: 4s }, { at: 5s, crash: p, for: 3s }]\n");
-  REQUIRE(result.problems.at(0).metric == "indeterminate");
+  REQUIRE(result.problems.at(0).figure == Figure::indeterminate);
   const Message& last = result.problems[0].parts.at(0).reasons.back();
   REQUIRE(last.id() == "history.indeterminate-in-log");
   CHECK(last.find("count")->number > 0);

@@ -96,7 +96,7 @@ TEST_CASE("the variants of an incident share an entry, and so do its repeats", "
 TEST_CASE("the problem of lost records says that a group had received them", "[incidents]") {
   const Result result =
       run_with("consumers: { g: { topics: [t] } }\ntimeline: [{ at: 10s, power_loss: all brokers, for: 10s }]\n")[0];
-  REQUIRE(result.problems.at(0).metric == "lost");
+  REQUIRE(result.problems.at(0).figure == Figure::lost);
   REQUIRE(result.problems[0].remarks.size() == 1);
   CHECK(result.problems[0].remarks[0].id() == "problem.lost-all-received");
 }
@@ -126,9 +126,9 @@ TEST_CASE("a long pause comes before redeliveries, and a short one after them", 
       "timeline: [{ at: 8s, crash: g/1 }]\ncluster: { config: { group.min.session.timeout.ms: 1000 } }\n"
       "variants:\n  slow: { consumers.g.config.session.timeout.ms: 20000 }\n"
       "  fast: { consumers.g.config.session.timeout.ms: 2000 }\n");
-  CHECK(results[0].problems.at(0).metric == "pause");
-  CHECK(results[0].problems.at(1).metric == "redelivered");
-  CHECK(results[1].problems.at(0).metric == "redelivered");
+  CHECK(results[0].problems.at(0).figure == Figure::pause);
+  CHECK(results[0].problems.at(1).figure == Figure::redelivered);
+  CHECK(results[1].problems.at(0).figure == Figure::redelivered);
   CHECK(results[0].problems[0].rank > results[1].problems[0].rank);
   CHECK(rank_in_class(ProblemClass::missing, 1) > rank_in_class(ProblemClass::long_wait, Duration::max() / 1ms));
 }
@@ -136,7 +136,7 @@ TEST_CASE("a long pause comes before redeliveries, and a short one after them", 
 TEST_CASE("shown redeliveries come before a long pause and the backlog of a scripted consumer", "[incidents]") {
   const Result result =
       results_of(test::read_text(test::source_path("scenarios/groups/offsets-in-a-database.yaml")))[0];
-  CHECK(result.problems.at(0).metric == "redelivered");
+  CHECK(result.problems.at(0).figure == Figure::redelivered);
 }
 
 }  // namespace kafkasim::sim::incidents_test

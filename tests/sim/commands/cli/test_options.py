@@ -160,6 +160,8 @@ def completed(shell, line, folder):
     ("kafkasim plot s.yaml --metric rebalance_p", "rebalance_pause"),
     ("kafkasim why s.yaml outa", "outage"),
     ("kafkasim explain redeliv", "redelivered"),
+    ("kafkasim why s.yaml peak_l", "peak_lag"),
+    ("kafkasim explain median_end", "median_end_to_end"),
     ("kafkasim run s.yaml --log tr", "trace"),
     ("kafkasim rules 4.4", "4.4"),
     ("kafkasim playg", "playground"),

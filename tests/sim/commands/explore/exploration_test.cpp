@@ -185,7 +185,8 @@ TEST_CASE("a crash that makes run list a harm to any client is harmful, and a pa
     REQUIRE(found);
     std::int64_t most = 0;
     for (const CrashResult& crash : found->crashes) {
-      const std::int64_t count = crash.outcome.count_of(row.metric, row.client);
+      const std::int64_t count =
+          crash.outcome.count_of(*row.metric == '\0' ? Figure::none : find_figure(row.metric)->figure, row.client);
       if (count <= most) continue;
       most = count;
       CHECK(crash.harmful);

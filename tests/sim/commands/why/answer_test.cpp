@@ -71,7 +71,7 @@ TEST_CASE("an answer does not depend on the number of threads", "[why]") {
 
 TEST_CASE("the summary states the rate of awaited sends", "[why]") {
   const std::string scenario = "name: x\nduration: 2s\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 10/s } }\n";
-  const auto has_rate = Catch::Contains(say("summary.row.awaited-rate"));
+  const auto has_rate = Catch::Contains(std::string{row_of(Figure::awaited_rate).label});
   CHECK_THAT(ask("run - --set producers.p.rate=await(1)", scenario).out, has_rate);
   CHECK_THAT(ask("run -", scenario).out, !has_rate);
 }

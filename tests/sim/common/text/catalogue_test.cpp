@@ -55,7 +55,8 @@ Ids literal_ids() {
   Ids literals, prefixes;
   for (const auto& file : std::filesystem::recursive_directory_iterator(test::source_path("sim"))) {
     const std::string name = file.path().filename().string();
-    if ((name.ends_with(".cpp") || name.ends_with(".hpp") || name == "finding_types.inc") &&
+    if ((name.ends_with(".cpp") || name.ends_with(".hpp") || name == "finding_types.inc" ||
+         name == "figure_rows.inc") &&
         !name.starts_with("catalogue_"))
       add_literals(test::read_text(file.path().string()), literals);
   }

@@ -14,11 +14,11 @@ namespace kafkasim::sim {
 namespace {
 
 // The cells of the lines with these labels.
-std::vector<std::vector<std::string>> cells_of_rows(const PrintedTable& table, std::initializer_list<const char*> ids) {
+std::vector<std::vector<std::string>> cells_of_rows(const PrintedTable& table, std::initializer_list<Figure> figures) {
   std::vector<std::vector<std::string>> cells;
   for (const TableLine& line : table.lines)
-    for (const char* id : ids)
-      if (line.label == say(id)) cells.push_back(line.cells);
+    for (const Figure figure : figures)
+      if (line.label == row_of(figure).label) cells.push_back(line.cells);
   return cells;
 }
 
@@ -58,7 +58,8 @@ TEST_CASE("a group without a committed offset has no committed lag", "[report]")
   caught_up.lag.front().second.measured = true;
   uncommitted.variant = "uncommitted";
   const PrintedTable table = measurement_table(std::vector{sample_result(), uncommitted, caught_up}, 1, false);
-  CHECK(cells_of_rows(table, {"summary.row.max-lag"}) == std::vector<std::vector<std::string>>{{"17,180", "-", "0"}});
+  CHECK(cells_of_rows(table, {Figure::peak_committed_lag}) ==
+        std::vector<std::vector<std::string>>{{"17,180", "-", "0"}});
   CHECK(table.notes == std::vector{"uncommitted: " + say("summary.note.no-commit")});
 }
 
@@ -69,7 +70,7 @@ TEST_CASE("the summary shows the compression ratio, and says when it assumed the
   Result assumed = given;
   assumed.records.front().second.assumes_payload = true;
   const auto cells = cells_of_rows(measurement_table(std::vector{sample_result(), given, assumed}, 1, true),
-                                   {"summary.row.compression-ratio", "summary.row.assumed-payload"});
+                                   {Figure::compression_ratio, Figure::assumed_payload});
   CHECK(cells == std::vector<std::vector<std::string>>{{"-", "25 %", "25 %"}, {"-", "-", "json"}});
 }
 
@@ -123,7 +124,7 @@ TEST_CASE("a producer with keys that reorders records shows the order within a k
       RecordFigures& producer = result.records.front().second;
       producer.keyed = keyed;
       producer.set("reordered", reordered);
-      const bool has_row = table_text({result}, {}).find(say("summary.row.reordered-by-key")) != std::string::npos;
+      const bool has_row = table_text({result}, {}).find(row_of(Figure::reordered_by_key).label) != std::string::npos;
       CHECK(has_row == (keyed && reordered > 0));
     }
 }

@@ -10,7 +10,9 @@ TEST_CASE("the result document, whole", "[report]") {
   std::string document = result_document({sample_result()});
   const std::size_t rows = document.find("  \"measurements\": [");
   CHECK(document.find(R"({"section": "durability", "name": "lost", "label": "acknowledged, then lost", )"
-                      R"("role": "producer", "client": "checkout", "value": 4004, "unit": null})") != std::string::npos);
+                      R"-("role": "producer", "client": "checkout", "metric": "lost(checkout)", )-"
+                      R"("harm": "records_missing", "in_summary": true, "value": 4004, "unit": null})") !=
+        std::string::npos);
   document.erase(rows, document.find("  \"measurement_notes\"") - rows);
   CHECK(document == R"json({
   "schema_version": 1,

@@ -46,7 +46,7 @@ constexpr const char* kNoDelay = "cluster: { config: { group.initial.rebalance.d
 
 const Problem& problem_of(const Result& result, std::string_view metric) {
   const auto found = std::find_if(result.problems.begin(), result.problems.end(),
-                                  [metric](const Problem& problem) { return problem.metric == metric; });
+                                  [metric](const Problem& problem) { return id_of(problem.figure) == metric; });
   REQUIRE(found != result.problems.end());
   CHECK(result.failed_claims.empty());
   return *found;

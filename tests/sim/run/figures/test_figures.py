@@ -1,0 +1,108 @@
+"""Each figure has one name and one value in `expect`, `show`, `why` and `explain`. The program must be on the PATH."""
+
+import json
+import subprocess
+
+import pytest
+
+CRASHES = """name: crashes
+duration: 25s
+topics: { t: { partitions: 2 } }
+producers: { p: { topic: t, rate: 50/s, key: uniform(9), instances: 2, config: { acks: 1 } } }
+consumers: { g: { topics: [t], members: 2, config: { session.timeout.ms: 6000, auto.offset.reset: earliest } } }
+timeline: [{ at: 8s, crash: leader of t-0 }, { at: 12s, crash: g/1 }]
+"""
+SLOW = """name: slow
+start: warm
+duration: 10s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 100/s } }
+consumers: { g: { topics: [t], process: 20ms } }
+"""
+SHARED_ID = """name: shared
+start: warm
+duration: 5s
+topics: { t: { partitions: 2 } }
+producers: { p: { topic: t, rate: 20/s, partition: round_robin } }
+consumers: { a: { topics: [t], group: g }, b: { topics: [t], group: g } }
+"""
+KEYS = """name: order
+start: warm
+duration: 25s
+topics: { t: { partitions: 3 } }
+producers: { p: { topic: t, rate: 30/s, count: 30, key: sequence(10), partition: round_robin } }
+consumers: { GROUP: { topics: [t], start: 10s, config: { auto.offset.reset: earliest } } }
+expect: [out_of_key_order(GROUP) == 0]
+show: ["out_of_order(GROUP, key)"]
+"""
+
+
+@pytest.fixture
+def kafkasim(tmp_path):
+    def run(command, scenario, *words):
+        (tmp_path / "s.yaml").write_text(scenario)
+        return subprocess.run(["kafkasim", command, *(["s.yaml"] if scenario else []), *words], cwd=tmp_path,
+                              capture_output=True, text=True, check=False)
+
+    return run
+
+
+def rows_of(kafkasim, scenario):
+    return [row for row in json.loads(kafkasim("run", scenario, "--json").stdout)["measurements"] if row["metric"]]
+
+
+def test_the_metric_of_each_row_has_its_value(kafkasim):
+    rows = rows_of(kafkasim, CRASHES)
+    show = json.dumps([row["metric"] for row in rows])
+    shown = json.loads(kafkasim("run", CRASHES + f"show: {show}", "--json").stdout)
+    assert len(rows) > 70
+    assert {row["metric"]: row["value"] for row in rows} == {
+        name: line["value"] for name, line in shown["shown_values"].items()}
+
+
+def test_explain_and_why_accept_each_label_of_the_summary(kafkasim):
+    for row in rows_of(kafkasim, SLOW):
+        if row["in_summary"]:
+            assert f"Metric: {row['metric'].partition('(')[0]}(" in kafkasim("explain", "", row["label"]).stdout
+            answer = json.loads(kafkasim("why", SLOW, row["label"], "--json").stdout)
+            assert answer["figure"] == {key: row[key] for key in ("metric", "label", "value")}
+
+
+@pytest.mark.parametrize(("word", "metric"), [
+    ("unprocessed in the log, peak", "peak_lag"), ("max_backlog", "peak_lag"), ("At risk peak", "at_risk"),
+    ("write outage, longest (fast, safe)", "outage"),
+])
+def test_an_alias_names_the_same_figure(kafkasim, word, metric):
+    assert f"Metric: {metric}(" in kafkasim("explain", "", word).stdout
+
+
+@pytest.mark.parametrize("lines", [
+    'expect: ["outage(p) < 1s after 3s"]', 'expect: ["max(peak_lag(g)) < 5"]', 'expect: ["outage(p/1) < 1s"]',
+    'plots: ["peak_lag(g)"]', 'monitoring: { alerts: { late: { when: "peak_lag(g) > 5" } } }',
+])
+def test_a_figure_covers_the_whole_run_and_the_whole_client(kafkasim, lines):
+    done = kafkasim("check", CRASHES + lines)
+    assert done.returncode == 2
+    assert "s.yaml:7:" in done.stderr
+    assert "whole run" in done.stderr or "all instances" in done.stderr
+
+
+@pytest.mark.parametrize(("scenario", "lines", "meant"), [
+    (SHARED_ID, "expect: [lost(p) == 0]", "missed(g)"),
+    (SHARED_ID, "expect: [skipped(g) == 0]", "missed(g)"),
+    (SHARED_ID, "expect: [never_processed(g) == 0]", "missed(g)"),
+    (SHARED_ID, "show: [lost(p)]", "missed(g)"),
+    (SHARED_ID, "show: [lost(p), missed(g)]", None),
+    (SLOW, "show: [lag(g)]", "max(lag(g))"),
+    (SLOW, "show: [committed_lag(g)]", "max(committed_lag(g))"),
+    (SLOW, "show: [lag(g), peak_lag(g)]", None),
+])
+def test_a_zero_that_hides_a_harm_gets_a_warning(kafkasim, scenario, lines, meant):
+    warnings = json.loads(kafkasim("run", scenario + lines, "--json").stdout)["warnings"]
+    assert [meant in warning["text"] for warning in warnings] == ([True] if meant else [])
+
+
+def test_the_name_of_a_group_does_not_select_the_finding(kafkasim):
+    findings = [json.loads(kafkasim("why", KEYS.replace("GROUP", name), "--json").stdout)["finding"]
+                for name in ("billing", "hockey")]
+    assert findings[0]["message"]["id"] == findings[1]["message"]["id"]
