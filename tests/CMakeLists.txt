@@ -123,10 +123,12 @@ add_subdirectory(chaos)
 add_subdirectory(fuzz)
 add_subdirectory(same_bytes)
 add_subdirectory(docs)
+kafkasim_test_program(kafkasim_without_wording wording/without_wording.cpp)
 
 # tests/run builds only this target. The other programs are for tests/soak.
 add_custom_target(quick_tests)
-add_dependencies(quick_tests kafkasim kafkasim_tests kafkasim_chaos kafkasim_requests kafkasim_tables)
+add_dependencies(quick_tests kafkasim kafkasim_tests kafkasim_chaos kafkasim_requests kafkasim_tables
+  kafkasim_without_wording)
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(program $<TARGET_FILE:kafkasim>)
@@ -168,6 +170,7 @@ kafkasim_test(exercise_command ${pytest} ${here}/exercises/test_command.py)
 kafkasim_test(exercise_files ${pytest} ${here}/exercises/test_teacher_files.py)
 kafkasim_test(messages ${pytest} ${here}/sim/commands/cli/test_messages.py)
 kafkasim_test(options ${pytest} ${here}/sim/commands/cli/test_options.py)
+kafkasim_test(wording ${pytest} ${here}/wording)
 kafkasim_test(hints ${pytest} ${here}/hints)
 kafkasim_test(cluster_arguments ${python} ${here}/cluster/arguments.py ${program})
 kafkasim_test(file_names ${python} ${here}/files/names ${program})

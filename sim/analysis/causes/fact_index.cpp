@@ -132,25 +132,26 @@ std::vector<std::size_t> FactIndex::slow_voter_disks(Instant from, Instant to) c
   return disks;
 }
 
+// Messages are merged and checked by the names of their machines and topics, so no template makes these names.
 std::string FactIndex::name(HostIndex host) const {
   const HostFact& named = host_fact(host);
-  if (named.instance) return say("name.instance", {{"name", host_fact(*named.instance).name}});
+  if (named.instance) return "instance " + host_fact(*named.instance).name;
   switch (named.kind) {
     case HostFact::Kind::producer:
-      return say(producer_spec(host).pipeline.empty() ? "name.producer" : "name.instance", {{"name", named.name}});
+      return (producer_spec(host).pipeline.empty() ? "producer " : "instance ") + named.name;
     case HostFact::Kind::outside:
-      return say("name.application", {{"name", named.name}});
+      return "application " + named.name;
     case HostFact::Kind::sender:
-      return say("name.producer", {{"name", named.name}});
+      return "producer " + named.name;
     case HostFact::Kind::consumer:
     case HostFact::Kind::worker:
-      return say("name.consumer", {{"name", named.name}});
+      return "consumer " + named.name;
     case HostFact::Kind::restorer:
-      return say("name.restorer", {{"instance", name(named.process)}});
+      return "the restore consumer of " + name(named.process);
     case HostFact::Kind::registry:
-      return say("name.registry", {});
+      return "the schema registry";
     case HostFact::Kind::queue:
-      return say("name.queue", {{"name", named.name}});
+      return "queue " + named.name;
     default:
       return named.name;
   }
@@ -158,7 +159,7 @@ std::string FactIndex::name(HostIndex host) const {
 
 std::string FactIndex::name(TopicPartition tp) const {
   if (!tp.topic.known()) return "";
-  return tp.partition < 0 ? say("name.topic", {{"name", view.names().topic(tp.topic)}}) : view.names().name(tp);
+  return tp.partition < 0 ? "topic " + view.names().topic(tp.topic) : view.names().name(tp);
 }
 
 std::vector<std::string> FactIndex::names(const std::vector<HostIndex>& hosts) const {

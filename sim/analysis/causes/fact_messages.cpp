@@ -1,4 +1,4 @@
-// Turns facts into messages. Each kind of fact passes all its fields, and the template uses the fields that it needs.
+// Turns facts into messages. Each kind of fact passes all its fields, and the catalogue lists those that an id keeps.
 #include <algorithm>
 #include <set>
 
@@ -25,7 +25,7 @@ constexpr std::string_view kImpairmentIds[] = {
     "impairment.slow-processing",  "impairment.sleeping",   "impairment.wrong-clock", "impairment.log-damaged"};
 static_assert(std::size(kImpairmentIds) == static_cast<std::size_t>(ImpairmentKind::log_damaged) + 1);
 
-// The templates of `limit` and `observed` choose their unit by the name of the argument.
+// The name of a parameter selects the unit of `limit` and `observed`.
 void set_values(Message& message, std::int64_t limit, std::int64_t observed) {
   message.set({"limit", limit}).set({"observed", observed});
   message.set({"size", Bytes{limit}}).set({"observed_size", Bytes{observed}});
@@ -208,7 +208,7 @@ Message FactIndex::decision_clause(const DecisionFact& fact) const {
   if (fact.after_rebootstrap) return {"decision.rejoin_for_metadata.rebootstrap", {{"host", name(fact.host)}}};
   std::string subject = fact.subject ? name(*fact.subject) : "";
   if (subject.empty() && decided.broker.known()) subject = name(host_of(decided.broker));
-  if (subject.empty()) subject = say("name.member");
+  if (subject.empty()) subject = "a member";
   const std::string_view variant = fact.silent_while_busy      ? kBusyVariant
                                    : decided.consumer_protocol ? kConsumerProtocolVariant
                                                                : variant_of(fact.host, fact.stamp.at);
@@ -282,6 +282,7 @@ FindingStep FactIndex::state_step(const Wait& wait) const {
   if (wait.kind == WaitKind::min_isr) message.set({"minimum", describe_min_isr(wait.partition, wait.limit)});
   FindingStep step{step_kind_of(wait.kind), message};
   step.state = wait.kind;
+  step.duration = Duration{wait.limit};
   if (message.find("host") != nullptr) step.hosts.push_back(wait.host);
   if (message.find("peer") != nullptr) step.hosts.push_back(wait.peer);
   return step;

@@ -109,6 +109,7 @@ class DelayedRecords {
                     {"reason.delayed-record",
                      {{"partition", analyzer_.index.name(tp)}, {"at", window.from}, {"time", window.to - window.from}}},
                     {window.from, 0}});
+    finding.explanation.steps.front().duration = window.to - window.from;
   }
 
  private:
@@ -183,8 +184,7 @@ class DelayedRecords {
     if (oldest_ >= latency_ / 4) finding.explanation = explain_brief_waits(analyzer_, slices);
     // A batch lingers only once, so linger.ms cannot explain a much longer wait.
     for (const FindingStep& step : finding.explanation.steps)
-      if (step.state == WaitKind::linger && 3 * Duration{step.clause.find("time")->number} < latency_)
-        return void(finding.explanation = {});
+      if (step.state == WaitKind::linger && 3 * step.duration < latency_) return void(finding.explanation = {});
   }
 
   const Analyzer& analyzer_;

@@ -374,13 +374,15 @@ void explain_share_throughput(const Analyzer& analyzer, std::int32_t group, Expl
   explanation.steps.push_back(
       {"reason.share.rates",
        {{"consumed", rate(completed)}, {"written", rate(written)}, {"from", growth.begin}, {"to", growth.end}}});
+  explanation.steps.back().rates = FindingStep::Rates::measured;
+  explanation.steps.back().rate_period = growth;
   explanation.emphasize(explanation.steps.back().clause, FindingStep::Emphasis::detail);
 }
 
 void name_share_groups(const FactIndex& index, Message& message) {
   const auto is_share_group = [&](const std::string& name) { return index.view.share_history(name) != nullptr; };
   for (MessageArgument argument : std::vector<MessageArgument>{message.arguments()}) {
-    if ((argument.name == "group" || argument.name == "client") &&
+    if ((argument.name == "group" || argument.name == "client") && message.lists("kind") &&
         std::all_of(argument.names.begin(), argument.names.end(), is_share_group))
       message.set({"kind", "share"});
     const std::vector<Message> before = argument.messages;

@@ -164,7 +164,7 @@ void cite_unwritable_partition(const Analyzer& analyzer, const OutageWindow& win
     bool is_cited = false;
     for (const FindingStep& step : explanation.steps)
       for (const Message& clause : single_clauses(step.clause))
-        is_cited = is_cited || clause.text() == state.clause.text();
+        is_cited = is_cited || clause.full_key() == state.clause.full_key();
     if (is_cited) continue;
     Analyzer::cite(explanation, state.observe({{begin.at, end}}), begin);
   }

@@ -197,13 +197,15 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
                                 {"written", load.rate(load.written)},
                                 {"from", growth.begin},
                                 {"to", growth.end}}});
+  explanation.steps.back().rates = FindingStep::Rates::measured;
+  explanation.steps.back().rate_period = growth;
   const Message rates = explanation.steps.back().clause;
   explanation.emphasize(rates, FindingStep::Emphasis::detail);
   std::int64_t members = std::ssize(load.owners);
   for (const RebalanceFact& rebalance : analyzer.facts.groups[static_cast<std::size_t>(group)].rebalances)
     if (rebalance.end.at <= to) members = rebalance.members;
   if (explanation.cause == Cause::reader_too_slow) name_bottleneck(analyzer.index, load, members, explanation);
-  if (!explanation.steps.back().clause.has_template_of(rates)) {
+  if (explanation.steps.back().rates == FindingStep::Rates::none) {
     explanation.emphasize(rates);
     explanation.emphasize(explanation.steps.back().clause, FindingStep::Emphasis::detail);
   }

@@ -15,6 +15,11 @@ constexpr Duration kEventAfterBegin = 1s, kFaultBeforeBegin = 10s, kActionBefore
 
 bool has_times(const Message& sentence) { return times_of(sentence).has_value(); }
 
+const Message& without_times(const Message& sentence) {
+  const MessageArgument* state = sentence.find("state");
+  return state == nullptr ? sentence : state->messages.front();
+}
+
 // A sentence on a state without its own times has those of the sentence before it.
 std::vector<Message> with_own_times(std::vector<Message> sentences) {
   for (std::size_t i = 1; i < sentences.size(); ++i)
@@ -26,10 +31,10 @@ std::vector<Message> with_own_times(std::vector<Message> sentences) {
 
 // The state without the number of its partition. One fault stops many partitions in the same way.
 std::string state_of_topic(const Message& sentence) {
-  Message state = sentence.find("state")->messages.front();
+  Message state = without_times(sentence);
   if (const MessageArgument* partition = state.find("partition"); partition != nullptr && !partition->names.empty())
     state.set({"partition", partition->names.front().substr(0, partition->names.front().rfind('-'))});
-  return state.text();
+  return state.full_key();
 }
 
 // Whether an earlier sentence has the same state for nearly all of the time. With `any_time`, the state is enough.
@@ -37,7 +42,7 @@ bool is_told(const Message& sentence, const std::vector<Message>& told, bool any
   const std::optional<Span> own = times_of(sentence);
   return std::any_of(told.begin(), told.end(), [&](const Message& earlier) {
     const std::optional<Span> other = times_of(earlier);
-    if (!own || !other) return sentence.text() == earlier.text();
+    if (!own || !other) return sentence.full_key() == earlier.full_key();
     const Duration length = own->end - own->begin;
     return (any_time || length - shared_time(*own, *other) <= std::max<Duration>(length / 10, 500ms)) &&
            state_of_topic(sentence) == state_of_topic(earlier);
@@ -49,7 +54,7 @@ const ExplainedWait* other_wait_with(const Incident& incident, const ExplainedWa
   for (const ExplainedWait& other : incident.waits)
     for (const Message& told : other.sentences)
       if (other.subject != wait.subject && has_times(sentence) && has_times(told) && is_told(sentence, {told}, false) &&
-          told.find("state")->messages.front().text() == sentence.find("state")->messages.front().text())
+          without_times(told).full_key() == without_times(sentence).full_key())
         return &other;
   return nullptr;
 }
@@ -185,11 +190,6 @@ bool has_figure(const Incident& incident, const Problem& problem) {
     return figure_of(figure.measure) == problem.figure && figure.client == problem.client &&
            figure.time.count() == problem.total;
   });
-}
-
-Message without_times(const Message& sentence) {
-  const MessageArgument* state = sentence.find("state");
-  return state == nullptr ? sentence : state->messages.front();
 }
 
 bool has_sentence_like(const Incident& incident, const Message& reason) {

@@ -38,7 +38,7 @@ void add_record_parts(const std::vector<Finding>& findings, const std::vector<st
     const std::int64_t amount = std::min(finding.amount, problem.unexplained);
     std::vector<Message> history = record_history(finding);
     if (amount == 0 || history.empty()) continue;
-    const auto [place, is_new] = by_history.try_emplace(clauses(history).text(), problem.parts.size());
+    const auto [place, is_new] = by_history.try_emplace(clauses(history).full_key(), problem.parts.size());
     if (is_new) problem.parts.push_back({0, {}, std::move(history), {finding.from, finding.to}});
     ProblemPart& part = problem.parts[place->second];
     part.amount += amount;

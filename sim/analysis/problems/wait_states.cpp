@@ -29,16 +29,15 @@ Duration length_of_spans(const std::vector<Span>& spans) {
 bool outlasts_its_latency(const FindingStep& state, const Finding& finding) {
   constexpr std::int64_t kMostTrips = 50;
   return state.state == WaitKind::network && state.continuous && finding.scope == Finding::Scope::maximum &&
-         length_of_spans(state.times) >
-             std::max<Duration>(1s, kMostTrips * Duration{state.clause.find("time")->number});
+         length_of_spans(state.times) > std::max<Duration>(1s, kMostTrips * state.duration);
 }
 
 // Whether `other` says more exactly what the state waited for.
 bool is_refined_by(const FindingStep& state, const FindingStep& other) {
   if (state.state == WaitKind::rejoin) return other.state == WaitKind::heartbeat;
   // A healthy follower waits for the disk of another broker.
-  return state.state == WaitKind::follower && other.state == WaitKind::disk && state.clause.find("cut") == nullptr &&
-         state.clause.find("condition") == nullptr && state.hosts != other.hosts;
+  return state.state == WaitKind::follower && other.state == WaitKind::disk && !state.peer_has_fault &&
+         state.hosts != other.hosts;
 }
 
 // A disk comes before the states that begin at about the same time, because they wait for it.
@@ -50,7 +49,7 @@ Instant place_of_state(const FindingStep& state) {
 bool adds_to_states(const FindingStep& state, const std::vector<FindingStep>& shown, const Finding& finding) {
   const Duration length = length_of_spans(state.times);
   if (state.state == WaitKind::network && !state.leads() && finding.kind != SymptomKind::latency &&
-      Duration{state.clause.find("time")->number} < 2ms)
+      state.duration < 2ms)
     return false;  // the usual latency of a local network
   const auto is_covered = [&](const std::vector<Span>& rest) { return length_of_spans(rest) < length / 4; };
   for (const FindingStep& other : finding.explanation.steps)
@@ -124,7 +123,7 @@ std::vector<Message> wait_states(const Finding& finding) {
       continue;
     }
     const bool is_slowest =
-        finding.scope == Finding::Scope::maximum && clause.find("time")->number >= finding.amount / 20 * 19;
+        finding.scope == Finding::Scope::maximum && step.duration.count() >= finding.amount / 20 * 19;
     kept.emplace(kept.begin(), is_slowest ? clause.with_template("observed.slowest") : clause);
   }
   // The outage of a single controller has no state other than its fault.

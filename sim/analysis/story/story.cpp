@@ -82,6 +82,18 @@ void check_story(const std::vector<StoryLine>& lines, const Facts& facts) {
   INVARIANT(uncounted == 0, "a line counts only repeats that the story has");
 }
 
+// Equal for lines with the same reasons. A join or a leave is the same reason in both group protocols.
+std::string reason_key(const StoryLine& line) {
+  std::string key;
+  for (const StoryClause& reason : line.reasons) {
+    const char* common = reason.decision == Decision::member_joined ? "decision.member_joined"
+                         : reason.decision == Decision::member_left ? "decision.member_left"
+                                                                    : nullptr;
+    key += common == nullptr ? reason.message.full_key() : reason.message.with_template(common).full_key();
+  }
+  return key;
+}
+
 }  // namespace
 
 StoryLine& Narration::add(Stamp stamp, StoryKind kind, std::vector<HostIndex> hosts, Message event,
@@ -193,8 +205,8 @@ void merge_variant_stories(std::vector<std::vector<StoryLine>*> stories) {
         for (StoryLine& other : *stories[next]) {
           if (other.at > line.at + kTolerance) break;
           if (other.at + kTolerance < line.at || other.variants.size() != 1 || other.entry != line.entry ||
-              other.repeats != line.repeats || other.message().text() != line.message().text() ||
-              other.reason().text() != line.reason().text())
+              other.repeats != line.repeats || other.message().full_key() != line.message().full_key() ||
+              reason_key(other) != reason_key(line))
             continue;
           line.variants.push_back(other.variants.front());
           equal.push_back(&other);

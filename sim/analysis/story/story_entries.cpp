@@ -21,7 +21,7 @@ namespace {
 std::vector<std::string> assigned_names(const std::vector<AssignedPartition>& partitions) {
   std::vector<std::string> names;
   for (const AssignedPartition& assigned : partitions)
-    names.push_back(assigned.partition < 0 ? say("story.topic", {{"topic", assigned.topic}})
+    names.push_back(assigned.partition < 0 ? "topic " + assigned.topic
                                            : assigned.topic + "-" + std::to_string(assigned.partition));
   return names;
 }
@@ -130,8 +130,7 @@ class EntryMessages {
       std::string& name = names.emplace_back(target.text);
       if (target.kind != TargetKind::client) continue;
       for (const GroupSpec& group : scenario_.consumers)
-        if (group.name == target.name)
-          name = say("story.group", {{"kind", group.share() ? "share" : ""}, {"group", group.name}});
+        if (group.name == target.name) name = (group.share() ? "share group " : "group ") + group.name;
       for (std::size_t host = 0; host < index_.facts.hosts.size(); ++host)
         if (index_.facts.hosts[host].name == target.name) name = index_.name(static_cast<HostIndex>(host));
     }

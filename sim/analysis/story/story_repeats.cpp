@@ -23,7 +23,7 @@ std::string series_key(const StoryLine& line, bool named, std::vector<Message>& 
   for (const StoryClause& typed : stated) {
     if (typed.type == ClauseType::fault || typed.type == ClauseType::role) continue;
     const Message& clause = typed.message;
-    std::string part = !named ? template_number(clause, templates) : line.is_entry ? clause.text() : clause.key();
+    std::string part = !named ? template_number(clause, templates) : line.is_entry ? clause.full_key() : clause.key();
     for (const MessageArgument& argument : clause.arguments())
       if (argument.name == "group" || argument.name == "does" || argument.name == "result")
         for (const std::string& name : argument.names) part += name;
@@ -45,7 +45,8 @@ void fold_series(const std::vector<StoryLine*>& series) {
   for (std::size_t i = 1; i < series.size(); ++i) {
     StoryLine& line = *series[i];
     line.repeated = line.minor = true;
-    is_same = is_same && line.message().text() == first.message().text() && line.reason().key() == first.reason().key();
+    is_same = is_same && line.message().full_key() == first.message().full_key() &&
+              line.reason().key() == first.reason().key();
     if (const MessageArgument* count = line.events.front().message.find("records")) records += count->number;
     if (times.empty() || times.back() != instant_text(line.at)) times.push_back(instant_text(line.at));
     for (const std::size_t finding : line.findings)

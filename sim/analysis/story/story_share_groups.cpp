@@ -39,7 +39,7 @@ void narrate_share_membership(Narration& story, const GroupSpec& group, const Sh
   for (const std::vector<StampedChange>& burst : bursts_of(changes, 3s, same_reason)) {
     std::vector<std::string> members;
     for (const StampedChange& stamped : burst) {
-      std::string name = say("name.consumer", {{"name", stamped.change->member}});
+      std::string name = "consumer " + stamped.change->member;
       if (std::find(members.begin(), members.end(), name) == members.end()) members.push_back(std::move(name));
     }
     const Reason reason = burst.front().change->reason;

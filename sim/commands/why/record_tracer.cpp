@@ -69,14 +69,12 @@ void RecordTracer::on(const World& world, HostIndex host_index, const BatchClose
                                                                          : "journey.produce";
   each_part(note.runs, static_cast<std::int32_t>(*position), 1, [&](const RecordRun& run) {
     // A record can move to a new batch without a new call, for example when its batch is split.
-    const auto same_call = [&](const RecordEvent& step) {
-      return step.at == run.handed_over && step.message.has_template_of(Message{call});
-    };
+    const auto same_call = [&](const RecordEvent& step) { return step.at == run.handed_over && step.is_call; };
     if (std::any_of(steps_.begin(), steps_.end(), same_call)) return;
-    steps_.push_back(
-        {run.handed_over,
-         event_,
-         {call, {{"producer", record_.producer}, {"partition", View{world}.names().name(note.partition)}}}});
+    steps_.push_back({run.handed_over,
+                      event_,
+                      {call, {{"producer", record_.producer}, {"partition", View{world}.names().name(note.partition)}}},
+                      true});
   });
   if (moved_client(View{world}, record_.producer) != nullptr) add({"journey.second-cluster"});
   if (const PartitionRegistration* known = View{world}.metadata().partition(partition_)) leader_ = known->leader;

@@ -31,6 +31,7 @@ struct RecordEvent {
   Instant at{};
   std::uint64_t event = 0;
   Message message;
+  bool is_call = false;  // the application passes the record to its producer
 };
 
 /// Observes a run and collects the events that concern one record.

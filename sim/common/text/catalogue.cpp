@@ -1,15 +1,34 @@
 #include "sim/common/text/catalogue.hpp"
 
 #include <algorithm>
+#include <cstring>
 #include <map>
 
 #include "core/base/invariant.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+bool has_parameter(const char* list, std::string_view name) {
+  for (std::string_view rest = list == nullptr ? "" : list; !rest.empty();) {
+    const std::string_view word = rest.substr(0, rest.find(' '));
+    if (word == name) return true;
+    rest.remove_prefix(std::min(word.size() + 1, rest.size()));
+  }
+  return false;
+}
+
+}  // namespace
+
+bool Template::lists(std::string_view name) const { return has_parameter(parameters, name); }
+
+bool Template::is_detail(std::string_view name) const {
+  return parameters != nullptr && has_parameter(std::strchr(parameters, '|'), name);
+}
 
 const std::vector<Template>& templates() {
   static const std::vector<Template> kSorted = [] {
-    std::map<std::string_view, std::string_view> by_id;
+    std::map<std::string_view, const Template*> by_id;
     for (const auto part :
          {fact_templates,    finding_templates, rule_templates,     load_templates,      story_templates,
           warning_templates, why_templates,     quota_templates,    diagram_templates,   summary_templates,
@@ -17,11 +36,11 @@ const std::vector<Template>& templates() {
           outside_templates, control_templates, security_templates, operation_templates, test_templates,
           picture_templates})
       for (const Template& entry : part()) {
-        const bool fresh = by_id.emplace(entry.id, entry.text).second;
+        const bool fresh = by_id.emplace(entry.id, &entry).second;
         INVARIANT(fresh, "a message id has one template");
       }
     std::vector<Template> sorted;
-    for (const auto& [id, text] : by_id) sorted.push_back({id, text});
+    for (const auto& [id, entry] : by_id) sorted.push_back(*entry);
     return sorted;
   }();
   return kSorted;

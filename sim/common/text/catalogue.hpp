@@ -9,6 +9,8 @@
 //   [...]          left out if an argument in it is absent. Every other argument must be present.
 //
 // A backslash makes the next character literal.
+//
+// The text of a template only decides what is printed. It has no effect on the arguments of a message.
 #pragma once
 
 #include <span>
@@ -21,6 +23,16 @@ namespace kafkasim::sim {
 struct Template {
   std::string_view id;
   std::string_view text;
+  /// The names of the arguments that a message keeps, separated by spaces. Without this list, it keeps all arguments.
+  /// An entry needs the list if code passes the same values to several ids. Messages are compared and merged by their
+  /// arguments, and the JSON output has them, so a change of the list can change a result. The names after " | "
+  /// serve only the JSON output or the grammar. Message::full_key() omits them, except for a count of 1.
+  const char* parameters = nullptr;
+
+  /// Whether `parameters` has the name.
+  bool lists(std::string_view name) const;
+  /// Whether the name follows the bar in `parameters`.
+  bool is_detail(std::string_view name) const;
 };
 
 /// Returns null if the catalogue has no such id.

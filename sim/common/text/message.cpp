@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include "core/base/invariant.hpp"
 #include "sim/common/text/catalogue.hpp"
@@ -13,14 +14,6 @@ namespace {
 using ArgumentType = MessageArgument::Type;
 
 constexpr std::string_view kFormatCharacters = ":#?;*}";
-
-bool template_uses(std::string_view text, std::string_view name) {
-  for (std::size_t brace = text.find('{'); brace != std::string_view::npos; brace = text.find('{', brace + 1))
-    if (text.substr(brace + 1).starts_with(name) &&
-        text.find_first_of(kFormatCharacters, brace) == brace + 1 + name.size())
-      return true;
-  return false;
-}
 
 // Times are shown in tenths of a second, so times that differ by less than 50 ms count as equal.
 bool nearly_equal(const MessageArgument& a, const MessageArgument& b) {
@@ -130,18 +123,16 @@ MessageArgument& MessageArgument::operator=(MessageArgument&& other) noexcept = 
 MessageArgument::~MessageArgument() = default;
 bool MessageArgument::operator==(const MessageArgument& other) const = default;
 
-Message::Message(std::string_view id, std::initializer_list<MessageArgument> arguments) {
-  const Template* entry = find_template(id);
-  if (entry == nullptr) throw InvariantViolation{"the message catalogue lacks " + std::string{id}};
-  id_ = entry->id;
-  template_ = entry->text;
+Message::Message(std::string_view id, std::initializer_list<MessageArgument> arguments) : template_{find_template(id)} {
+  if (template_ == nullptr) throw InvariantViolation{"the message catalogue lacks " + std::string{id}};
   for (const MessageArgument& argument : arguments) set(argument);
 }
 
-// Both ids point into the catalogue.
-bool Message::operator==(const Message& other) const {
-  return id_.data() == other.id_.data() && arguments_ == other.arguments_;
-}
+bool Message::operator==(const Message& other) const = default;
+
+std::string_view Message::id() const { return template_ == nullptr ? "" : template_->id; }
+
+bool Message::lists(std::string_view name) const { return template_ != nullptr && template_->lists(name); }
 
 const MessageArgument* Message::find(std::string_view name) const {
   for (const MessageArgument& argument : arguments_)
@@ -150,7 +141,7 @@ const MessageArgument* Message::find(std::string_view name) const {
 }
 
 std::vector<Message> Message::parts() const {
-  return id_ == "clauses" ? find("parts")->messages : std::vector<Message>(id_.empty() ? 0 : 1, *this);
+  return id() == "clauses" ? find("parts")->messages : std::vector<Message>(*this ? 1 : 0, *this);
 }
 
 Message Message::with_template(std::string_view id) const {
@@ -160,20 +151,20 @@ Message Message::with_template(std::string_view id) const {
 }
 
 Message Message::reworded(std::string_view context, std::string_view variant) const {
-  const std::string id = variant_id(std::string{context} + "." + std::string{id_}, variant);
-  return find_template(id) == nullptr ? *this : with_template(id);
+  const std::string other = variant_id(std::string{context} + "." + std::string{id()}, variant);
+  return find_template(other) == nullptr ? Message{} : with_template(other);
 }
 
 Message& Message::set(MessageArgument argument) {
-  INVARIANT(!id_.empty(), "only a message with an id has arguments");
-  if (!template_uses(template_, argument.name)) return *this;
+  INVARIANT(template_ != nullptr, "only a message with an id has arguments");
+  if (template_->parameters != nullptr && !template_->lists(argument.name)) return *this;
   std::erase_if(arguments_, [&](const MessageArgument& known) { return known.name == argument.name; });
   if (argument.type != ArgumentType::absent) arguments_.push_back(std::move(argument));
   return *this;
 }
 
 bool Message::absorb(const Message& other) {
-  if (id_ != other.id_ || arguments_.size() != other.arguments_.size()) return false;
+  if (!has_template_of(other) || arguments_.size() != other.arguments_.size()) return false;
   MessageArgument* differing = nullptr;
   for (MessageArgument& argument : arguments_) {
     const MessageArgument* counterpart = other.find(argument.name);
@@ -195,7 +186,7 @@ bool Message::absorb(const Message& other) {
 }
 
 std::string Message::key() const {
-  std::string key = std::string{id_} + "(";
+  std::string key = std::string{id()} + "(";
   for (const MessageArgument& argument : arguments_) {
     for (const std::string& name : argument.names) key += name + ",";
     for (const Message& part : argument.messages) key += part.key();
@@ -203,11 +194,27 @@ std::string Message::key() const {
   return key + ")";
 }
 
+std::string Message::full_key() const {
+  std::set<std::string> values;  // the order of the arguments has no meaning
+  for (const MessageArgument& argument : arguments_) {
+    const bool is_singular = argument.type == ArgumentType::count && argument.number == 1;
+    if (template_->is_detail(argument.name) && !is_singular) continue;
+    std::string value{argument.name};
+    value += '=';
+    if (argument.messages.empty()) value += plain_text(argument);
+    for (const Message& part : argument.messages) value += part.full_key();
+    values.insert(std::move(value));
+  }
+  std::string key{id()};
+  for (const std::string& value : values) key.append(1, '(').append(value).append(1, ')');
+  return key;
+}
+
 std::string Message::text() const {
-  if (id_.empty()) return "";
-  std::string_view rest = template_;
+  if (template_ == nullptr) return "";
+  std::string_view rest = template_->text;
   std::optional<std::string> text = render_template(rest, *this);
-  if (!text) throw InvariantViolation{"the message " + std::string{id_} + " lacks an argument"};
+  if (!text) throw InvariantViolation{"the message " + std::string{id()} + " lacks an argument"};
   return std::move(*text);
 }
 

@@ -1,4 +1,5 @@
 // A message is an id and typed arguments. Its text is made last, from the template in the catalogue (catalogue.hpp).
+// Only text(), sentence() and say() read the words of that template.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +14,7 @@
 namespace kafkasim::sim {
 
 class Message;
+struct Template;
 
 /// An argument that is formatted as a size.
 struct Bytes {
@@ -64,23 +66,26 @@ class Message {
   /// The catalogue must have `id`.
   Message(std::string_view id, std::initializer_list<MessageArgument> arguments = {});
 
-  explicit operator bool() const { return !id_.empty(); }
+  explicit operator bool() const { return template_ != nullptr; }
   bool operator==(const Message& other) const;
 
   /// Only for output. Code that must recognize a message reads the typed data that it was made from.
-  std::string_view id() const { return id_; }
-  bool has_template_of(const Message& other) const { return id_.data() == other.id_.data(); }
+  std::string_view id() const;
+  /// Whether both make the same kind of statement. It serves to group messages, and not to recognize a certain one.
+  bool has_template_of(const Message& other) const { return template_ == other.template_; }
   /// The clauses that clauses() has joined, or else the message itself. There are none if it is empty.
   std::vector<Message> parts() const;
   /// The same arguments in another template.
   Message with_template(std::string_view id) const;
-  /// The same arguments in the template "CONTEXT.ID" or "CONTEXT.ID.VARIANT", if the catalogue has it.
+  /// The same arguments in the template "CONTEXT.ID" or "CONTEXT.ID.VARIANT". Empty without such a template.
   Message reworded(std::string_view context, std::string_view variant = {}) const;
-  /// The arguments that are present and that the template uses.
+  /// The arguments that are present.
   const std::vector<MessageArgument>& arguments() const { return arguments_; }
   /// Returns null if the argument is absent.
   const MessageArgument* find(std::string_view name) const;
-  /// Adds or replaces an argument.
+  /// Whether its entry in the catalogue has a list of parameters with this name.
+  bool lists(std::string_view name) const;
+  /// Adds or replaces an argument. It ignores one that the list of parameters in the catalogue lacks.
   Message& set(MessageArgument argument);
 
   /// Merges `other` into this message if the two are equal or differ only in the names of one argument. Returns false
@@ -88,13 +93,15 @@ class Message {
   bool absorb(const Message& other);
   /// A key for grouping. It is equal for messages that differ only in their numbers.
   std::string key() const;
+  /// A key for comparing. It is equal for messages with the same id, names and numbers, at the printed precision.
+  std::string full_key() const;
 
   std::string text() const;
   /// The text with a full stop and a capital first letter. A leading identifier such as acks=1 or t-0 keeps its case.
   std::string sentence() const;
 
  private:
-  std::string_view id_, template_;
+  const Template* template_ = nullptr;
   std::vector<MessageArgument> arguments_;
 };
 

@@ -41,7 +41,8 @@ std::string kind_of_entry(const IncidentEntry& entry) {
   for (const std::vector<const Incident*>& incidents : entry.by_variant)
     for (const Incident* incident : incidents) {
       for (const IncidentFigure& figure : incident->figures)
-        if (!figure.is_minor) parts.push_back(figure.subject.text() + std::string{id_of(figure_of(figure.measure))});
+        if (!figure.is_minor)
+          parts.push_back(figure.subject.full_key() + std::string{id_of(figure_of(figure.measure))});
       if (!incident->waits.empty()) parts.push_back(id_of(incident->waits.front().finding.explanation.cause));
     }
   std::sort(parts.begin(), parts.end());

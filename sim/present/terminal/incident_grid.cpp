@@ -49,9 +49,9 @@ std::vector<std::string> keep_worst_clients(std::vector<const IncidentFigure*>& 
   int counts[static_cast<std::size_t>(WaitMeasure::delivery_gap) + 1] = {};
   std::set<std::string> kept, removed;
   for (const IncidentFigure* figure : by_time)
-    if (++counts[static_cast<std::size_t>(figure->measure)] <= kMaxClients) kept.insert(figure->subject.text());
+    if (++counts[static_cast<std::size_t>(figure->measure)] <= kMaxClients) kept.insert(figure->subject.full_key());
   std::erase_if(shown, [&](const IncidentFigure* figure) {
-    if (kept.contains(figure->subject.text())) return false;
+    if (kept.contains(figure->subject.full_key())) return false;
     removed.insert(figure->client);
     return true;
   });

@@ -16,7 +16,7 @@ constexpr std::size_t kMaxShownParts = 3;
 // The number of sentences that all parts have at their start, or at their end.
 std::size_t shared_sentences(const Problem& problem, bool at_end, std::size_t taken) {
   const auto sentence = [at_end](const ProblemPart& part, std::size_t i) {
-    return part.reasons[at_end ? part.reasons.size() - 1 - i : i].text();
+    return part.reasons[at_end ? part.reasons.size() - 1 - i : i].full_key();
   };
   if (problem.unexplained > 0) return 0;
   for (std::size_t i = 0;; ++i)

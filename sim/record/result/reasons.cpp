@@ -79,7 +79,7 @@ Message faults_of(const Explanation& explanation) {
   std::vector<Message> faults;
   for (const FindingStep& step : explanation.steps) {
     const auto takes_it = [&](Message& fault) {
-      return fault.text() == step.clause.text() || fault.absorb(step.clause);
+      return fault.full_key() == step.clause.full_key() || fault.absorb(step.clause);
     };
     if (step.is_fault() && std::none_of(faults.begin(), faults.end(), takes_it)) faults.push_back(step.clause);
   }
@@ -142,7 +142,7 @@ std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps, const 
   for (const FindingStep& step : steps) {
     if (step.is_fault() && !timed.empty() && timed.back().absorb(step.clause)) continue;
     timed.push_back(step.is_observed() ? with_times(step) : step.clause);
-    std::string times = step.is_observed() ? Message{timed.back()}.set({"state", "-"}).text() : "";
+    std::string times = step.is_observed() ? Message{timed.back()}.set({"state", "-"}).full_key() : "";
     if (step.is_observed() && times == previous) timed.back() = {"observed.meanwhile", {{"state", step.clause}}};
     if (step.is_observed() && !has_own_times(step, wait)) timed.back().set({"waiter", waiter_of(wait)});
     previous = std::move(times);

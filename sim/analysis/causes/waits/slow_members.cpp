@@ -158,11 +158,8 @@ class SlowMembers {
 
   Overload overload_of(const Finding& finding, const FindingStep* rates) {
     // The clause on the bottleneck continues the measured rates, so the member and the period must stay.
-    if (rates != nullptr && names_bottleneck(finding.explanation.cause)) {
-      const Span period{at_nanoseconds(rates->clause.find("from")->number),
-                        at_nanoseconds(rates->clause.find("to")->number)};
-      return largest_overload(finding.explanation.host.value_or(0), {}, period, period.begin);
-    }
+    if (rates != nullptr && names_bottleneck(finding.explanation.cause))
+      return largest_overload(finding.explanation.host.value_or(0), {}, rates->rate_period, rates->rate_period.begin);
     if (finding.type() == FindingType::processed_late)
       if (const std::optional<HostIndex> owner = first_owner(finding))
         return largest_overload(*owner, {}, {finding.from, finding.to}, kStart);
@@ -173,10 +170,9 @@ class SlowMembers {
             found.excess > largest.excess)
           largest = found;
     for (const FindingStep& step : finding.explanation.steps) {
-      const MessageArgument* per_record = step.clause.find("nonzero_time");
-      if (step.state != WaitKind::processing || !step.is_observed() || per_record == nullptr) continue;
+      if (step.state != WaitKind::processing || !step.is_observed() || step.duration <= Duration{}) continue;
       for (const HostIndex member : step.hosts)
-        if (const Overload found = largest_overload(member, Duration{per_record->number}, envelope(step.times), kStart);
+        if (const Overload found = largest_overload(member, step.duration, envelope(step.times), kStart);
             found.excess > largest.excess)
           largest = found;
     }
@@ -187,7 +183,7 @@ class SlowMembers {
   bool cite_capacity(Finding& finding) {
     FindingStep* rates = nullptr;
     for (FindingStep& step : finding.explanation.steps)
-      if (step.clause.find("written") != nullptr) rates = &step;
+      if (step.rates != FindingStep::Rates::none) rates = &step;
     const Overload overload = overload_of(finding, rates);
     if (overload.excess == 0) return false;
     const Load &first = overload.first, &last = overload.last;
@@ -202,10 +198,10 @@ class SlowMembers {
                     {"from", first.at},
                     {"to", last.at}}};
     if (spec_of(overload.member).workers.threads > 0) clause.set({"threads", threads});
-    if (rates != nullptr)
-      rates->clause = std::move(clause);
-    else
-      finding.explanation.steps.emplace_back(std::move(clause));
+    FindingStep& step = rates != nullptr ? *rates : finding.explanation.steps.emplace_back(Message{});
+    step.clause = std::move(clause);
+    step.rates = FindingStep::Rates::capacity;
+    step.rate_period = {first.at, last.at};
     stated_time_ = last.per_record;
     return true;
   }

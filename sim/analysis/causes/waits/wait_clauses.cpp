@@ -74,8 +74,8 @@ FindingStep awaited_follower(const ChainFacts& facts, const Wait& wait) {
             {wait.peer}};
   FindingStep step = facts.analyzer.step_of(wait);
   const std::string_view condition = condition_at(index, wait.peer, facts.at);
-  if (condition.empty() && is_link_cut(index, wait.host, wait.peer, facts.at))
-    step.clause.set({"cut", Message{"observed.leader"}});
+  step.peer_has_fault = !condition.empty() || is_link_cut(index, wait.host, wait.peer, facts.at);
+  if (condition.empty() && step.peer_has_fault) step.clause.set({"cut", Message{"observed.leader"}});
   step.clause.set({"condition", condition});
   return step;
 }

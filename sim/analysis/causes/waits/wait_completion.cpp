@@ -63,8 +63,7 @@ FindingStep shared_connection(const Analyzer& analyzer, const Finding& outage, c
 const FindingStep* awaited_follower(const Finding& finding) {
   if (finding.type() != FindingType::write_outage && finding.type() != FindingType::write_outage_to_end) return nullptr;
   const FindingStep* lead = finding.explanation.find(FindingStep::Emphasis::lead);
-  const bool is_in_isr = lead != nullptr && lead->state == WaitKind::follower && lead->is_observed() &&
-                         (lead->clause.find("condition") != nullptr || lead->clause.find("cut") != nullptr);
+  const bool is_in_isr = lead != nullptr && lead->peer_has_fault && lead->is_observed();
   return is_in_isr && lead->hosts.size() == 1 && !finding.partitions.empty() ? lead : nullptr;
 }
 

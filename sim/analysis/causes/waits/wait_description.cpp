@@ -34,7 +34,7 @@ std::optional<std::vector<Span>> common_times(std::vector<Span> times, const std
 bool outlasts_timer(const FindingStep& step) {
   const bool has_timer = step.state == WaitKind::share_joining || step.state == WaitKind::target_assignment;
   return has_timer && step.is_observed() && step.continuous &&
-         step.times.back().end - step.times.back().begin > 4 * Duration{step.clause.find("time")->number};
+         step.times.back().end - step.times.back().begin > 4 * step.duration;
 }
 
 // The latency of a healthy local network.

@@ -19,10 +19,7 @@ constexpr Duration kAftermath = 100ms;
 constexpr Duration kRateSampling = 1500ms;  // the period of a rate begins and ends at a sample
 
 // The template "now.ID" has the present tense of the template ID. The result is empty without such a template.
-Message present_tense(const Message& clause) {
-  Message reworded = clause.reworded("now");
-  return reworded.has_template_of(clause) ? Message{} : reworded;
-}
+Message present_tense(const Message& clause) { return clause.reworded("now"); }
 
 }  // namespace
 
@@ -56,9 +53,8 @@ std::vector<Message> CurrentStates::of_client(const std::string& client) const {
 std::vector<Message> CurrentStates::overload(const Finding& finding) const {
   std::vector<Message> sentences;
   for (const FindingStep& step : finding.explanation.steps) {
-    if (step.clause.find("capacity") == nullptr || step.clause.find("written") == nullptr) continue;
-    const Instant from = at_nanoseconds(step.clause.find("from")->number);
-    const Instant to = at_nanoseconds(step.clause.find("to")->number);
+    if (step.rates != FindingStep::Rates::capacity) continue;
+    const auto [from, to] = step.rate_period;
     // The rates last a little beyond their last sample, unless an event has changed them.
     if (at_ < from || at_ >= traffic_end_ || (at_ > to && (step_begin_ >= to || at_ > to + kRateSampling))) return {};
     sentences.push_back(present_tense(step.clause));
@@ -68,7 +64,7 @@ std::vector<Message> CurrentStates::overload(const Finding& finding) const {
   if (sentences.empty()) return {};
   for (const FindingStep& step : finding.explanation.steps)
     if (Message fact = present_tense(step.clause);
-        fact && step.is(StepKind::fact) && !fact.has_template_of(sentences.front()))
+        fact && step.is(StepKind::fact) && step.rates != FindingStep::Rates::capacity)
       sentences.push_back(std::move(fact));
   return sentences;
 }

@@ -23,10 +23,16 @@ constexpr std::pair<FaultEffect, std::string_view> kEffectWordings[] = {
     {FaultEffect::before_commit, "history.before-commit"},
     {FaultEffect::isolated, "history.isolated"}};
 
-// The template "history.ID" replaces the template ID.
-Message history_wording(const Message& clause) {
+// The clause in the template "history.ID", or an empty message without such a template.
+Message reworded_for_history(const Message& clause) {
   const MessageArgument* policy = clause.find("policy");
   return clause.reworded("history", policy == nullptr ? "" : policy->names.front());
+}
+
+Message history_wording(const Message& clause) {
+  Message reworded = reworded_for_history(clause);
+  if (!reworded) reworded = clause;
+  return reworded;
 }
 
 bool removes_member(Decision decision) {
@@ -53,7 +59,7 @@ class RecordHistory {
         add_step(step);
     }
     // Some statements say more than the problem that counts their records.
-    if (const Message ending = history_wording(finding_.symptom); !ending.has_template_of(finding_.symptom)) {
+    if (const Message ending = reworded_for_history(finding_.symptom)) {
       history_.push_back(ending);
       if (const MessageArgument* fatal = finding_.symptom.find("fatal"))
         history_.push_back(history_wording(fatal->messages.front()));

@@ -54,6 +54,8 @@ enum class FaultEffect : std::uint8_t {
 struct FindingStep {
   /// A brief reason has the leading step and the detail.
   enum class Emphasis : std::uint8_t { none, lead, detail };
+  /// What it compares the rate of written records with.
+  enum class Rates : std::uint8_t { none, measured, capacity };
 
   FindingStep();
   /// The next two constructors make a fact.
@@ -75,7 +77,13 @@ struct FindingStep {
 
   Decision decision = Decision::none;
 
+  Rates rates = Rates::none;
+  Span rate_period{};
+
   std::optional<WaitKind> state;  // empty if the clause describes a combination of waits
+  bool peer_has_fault = false;    // the awaited follower is down, frozen or isolated from its leader
+  /// Of a state: Wait::limit, if that is a time, such as linger.ms or a latency. Of a delayed record: its wait.
+  Duration duration{};
   /// When the state held during a wait. That is no claim that the state caused the wait.
   std::vector<Span> times;
   bool continuous = true;  // it held throughout `times`; otherwise it held at some times in their one span

@@ -137,6 +137,16 @@ TEST_CASE("the present tense of a state needs no argument that the state can lac
     }
 }
 
+TEST_CASE("a list of parameters has each argument that its template prints", "[text]") {
+  std::string lacking;
+  for (const Template& entry : templates())
+    for (std::size_t i = 0; entry.parameters != nullptr && i < entry.text.size(); ++i) {
+      const std::string_view name = entry.text.substr(i + 1, entry.text.find_first_of(":#?*;}", i) - i - 1);
+      if (entry.text[i] == '{' && !entry.lists(name)) lacking += std::string{entry.id} + " " + std::string{name} + "\n";
+    }
+  CHECK(lacking == "");
+}
+
 TEST_CASE("the braces and brackets of every template are balanced", "[text]") {
   for (const Template& entry : templates()) {
     std::string open;

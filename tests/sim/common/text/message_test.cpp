@@ -57,11 +57,15 @@ TEST_CASE("only an argument in brackets may be absent", "[text]") {
   CHECK_THROWS_AS(say("why.no-such-id"), InvariantViolation);
 }
 
-TEST_CASE("a message keeps the last value of each argument that its template uses", "[text]") {
-  Message message{"name.topic", {{"name", "a"}, {"unused", 1}}};
+TEST_CASE("a message keeps the last value of each argument, also if its template does not print it", "[text]") {
+  Message message{"name.topic", {{"name", "a"}, {"unprinted", 1}}};
   message.set({"name", "b"});
-  REQUIRE(message.arguments().size() == 1);
+  REQUIRE(message.arguments().size() == 2);
   CHECK(message.find("name")->names == Names{"b"});
+}
+
+TEST_CASE("a message with a list of parameters keeps only those", "[text]") {
+  CHECK(crashed("a", 1s).set({"peers", "b"}) == crashed("a", 1s));
 }
 
 TEST_CASE("clauses are flat and have no empty parts", "[text]") {
@@ -104,6 +108,15 @@ TEST_CASE("a key ignores numbers, but not digits in names", "[text]") {
   const auto nested = [](const char* host, Duration at) { return clauses({crashed(host, at), skipped(1, {"t-0"})}); };
   CHECK(nested("a", 1s).key() == nested("a", 2s).key());
   CHECK(nested("a", 1s).key() != nested("b", 1s).key());
+}
+
+TEST_CASE("a full key has the names and the rounded numbers in any order, but no details", "[text]") {
+  CHECK(crashed("a", 1s).full_key() == crashed("a", 1010ms).set({"host", "a"}).full_key());
+  CHECK(crashed("a", 1s).full_key() != crashed("a", 2s).full_key());
+  CHECK(crashed("a", 1s).full_key() != crashed("b", 1s).full_key());
+  const Message first{"reason.full-poll", {{"member", "a"}}}, second{"reason.full-poll", {{"member", "b"}}};
+  CHECK(first != second);
+  CHECK(first.full_key() == second.full_key());
 }
 
 TEST_CASE("a sentence starts with a capital letter unless it starts with an identifier", "[text]") {
