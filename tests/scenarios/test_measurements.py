@@ -82,6 +82,12 @@ def test_the_first_lesson_ends_with_its_answer_and_the_table_on_one_screen() -> 
     assert screen.splitlines()[-1].startswith("  next: kafkasim ")
 
 
+def test_a_table_that_does_not_fit_below_the_answer_stays_whole() -> None:
+    text = run("a-member-joins")
+    assert cells(text) == cells(run("a-member-joins", "--set", "seed=1"))
+    assert "partition pauses, sum" in last_screen(text)
+
+
 @pytest.mark.parametrize("words", [[], ["--seeds", "1..2"]])
 def test_a_failed_expectation_and_a_warning_are_named_below_the_table(words: list[str]) -> None:
     text = run(STEADY + "expect: [acked(p) == 0]\ntimeline: [{ at: 1s, start: broker 1 }]\n", *words, status=1)

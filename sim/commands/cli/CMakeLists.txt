@@ -8,7 +8,7 @@ kafkasim_module(cli
     lessons.cpp list_command.cpp output_file.cpp page_output.cpp plot/picture_command.cpp
     plot/plot_command.cpp report_command.cpp rules_command.cpp run_command.cpp
     run_output.cpp saved_run.cpp serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp
-    shrink_command.cpp start_date.cpp state_command.cpp temporary_result.cpp
+    shrink_command.cpp start_date.cpp state_command.cpp table_output.cpp temporary_result.cpp
     sweep_command.cpp why_command.cpp arguments/argument_errors.cpp arguments/command_arguments.cpp learn/answers.cpp learn/course.cpp
     learn/definitions.cpp learn/exercise_command.cpp learn/exercise_text.cpp learn/shipped_exercises.cpp
     learn/pager.cpp new_command.cpp

@@ -155,8 +155,9 @@ std::span<const CommandText> command_texts() {
       {"sweep",
        "Run a scenario with many settings and random seeds",
        "Runs every combination of the varied settings with every random seed. Such a combination is a cell. The "
-       "settings come from `--vary` and from the scenario's `sweep` key, and the variants are one more axis. For each "
-       "cell it prints the mean of each `show` metric with its confidence interval, and how many runs failed.\n\n"
+       "settings come from `--vary` and from the scenario's `sweep` key, and the variants are one more axis. It prints "
+       "the rows of the summary that differ between the cells, and how many runs failed. If the scenario has `show`, "
+       "it prints the mean of each of those metrics with its confidence interval instead.\n\n"
        "With `--out`, the same command resumes an interrupted sweep. The results do not depend on threads, shards or "
        "interruptions.",
        {{"Compare three values of a setting",

@@ -45,6 +45,7 @@ struct RunOptions {
   std::string start_date;  // of the OpenMetrics file; "" = the default
   std::string report;      // file of the page; "" = none
   bool remedies = false;   // ... with what would have saved each loss
+  std::string table;       // see TableOutput
   std::string log = "error";
   std::vector<std::string> curves;  // metrics that are sampled into series/curves.csv, each with an optional "LABEL: "
   std::string journal;                         // the file, if a directory of `serve` is run
@@ -98,6 +99,8 @@ struct ExploreOptions {
 struct SweepOutput {
   std::string directory;  // empty: none
   bool csv = false, json = false;
+  bool all = false;   // each row of the summary gets a table with its statistics
+  std::string table;  // see TableOutput
 };
 
 struct SweepOptions {

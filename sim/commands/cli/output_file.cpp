@@ -9,8 +9,8 @@
 
 namespace kafkasim::sim {
 
-OutputFile::OutputFile(std::filesystem::path file, const char* option, Recognizer recognizer)
-    : file_{std::move(file)}, option_{option}, recognizer_{recognizer} {
+OutputFile::OutputFile(std::filesystem::path file, const char* option, Recognizer recognizer, std::size_t first_bytes)
+    : file_{std::move(file)}, option_{option}, recognizer_{recognizer}, first_bytes_{first_bytes} {
   check();
 }
 
@@ -23,7 +23,8 @@ void OutputFile::check() const {
     throw OutputError{file_.parent_path().string() + ": there is no such directory"};
   // A pipe, a device or an empty file has no content to lose.
   const bool has_content = fs::is_regular_file(file_, error) && fs::file_size(file_, error) > 0;
-  require_replaceable(file_, has_content ? recognizer_(read_first_bytes(file_, 1024)) : FileAuthor::unknown, option_);
+  require_replaceable(file_, has_content ? recognizer_(read_first_bytes(file_, first_bytes_)) : FileAuthor::unknown,
+                      option_);
 }
 
 void OutputFile::write(std::string_view content) const {

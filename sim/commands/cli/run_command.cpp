@@ -16,6 +16,7 @@
 #include "sim/commands/cli/run_output.hpp"
 #include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/commands/cli/start_date.hpp"
+#include "sim/commands/cli/table_output.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/whatif/symptom.hpp"
@@ -77,6 +78,8 @@ class Runner {
         type == ".png" || type == ".svg" || type == ".pdf" || type == ".html")
       tell(say("warning.picture",
                {{"name", options_.out}, {"word", shell_path(options_.out)}, {"page", type == ".html"}}));
+    table_.emplace(options_.table, options_.json ? "--json" : options_.quiet ? "--quiet" : nullptr);
+    if (table_->is_requested() && files.size() > 1) throw OutputError{"--table: give only one scenario"};
     if (!options_.out.empty()) output_.emplace(options_, files, texts);
     if (!options_.report.empty()) page_ = page_output(options_.report, "--report", terminal_);
     try {
@@ -95,6 +98,7 @@ class Runner {
       if (!whole) stop_if_interrupted();
       if (output_) tell(output_->publish(results_));
       if (page_) write_page(files.front().front(), texts);
+      if (table_->is_requested()) write_table(results_.size() / files.front().size());
     } catch (const RunStopped& stopped) {
       throw RunStopped{stopped.reason(), stopped.what() + what_is_kept(stopped)};
     } catch (const OutputError& error) {
@@ -102,7 +106,7 @@ class Runner {
     }
     if (options_.replay) check_replay(options_, results_.front(), terminal_);
     if (options_.json) terminal_.out << result_document(results_);
-    if (output_ && !page_ && !options_.json && !options_.quiet) terminal_.out << what_next();
+    if (output_ && !page_ && prints_text() && !options_.quiet) terminal_.out << what_next();
     for (const Result& result : results_)
       if (!result.holds()) return exit_code::fails;
     return std::any_of(results_.begin(), results_.end(), std::mem_fn(&Result::has_unjudged)) ? exit_code::limit
@@ -133,8 +137,20 @@ class Runner {
                        variant_words() + (options_.focus ? " --focus" : "");
     page_->write(page_html(contents, first->name));
     if (runs_ > kMaxPageRuns) tell(say("run.report.truncated", {{"shown", kMaxPageRuns}, {"runs", runs_}}));
-    if (!options_.json && !options_.quiet)
+    if (prints_text() && !options_.quiet)
       terminal_.out << "  " << say("run.report.written", {{"file", printable_line(options_.report)}}) << "\n";
+  }
+
+  bool prints_text() const { return !options_.json && !table_->is_printed(); }
+
+  // A printed table has no place for the warnings and the failed expectations, so they go to standard error.
+  void write_table(std::size_t seeds) {
+    const bool details = options_.figures == "all" && !options_.seeds;
+    table_->write((table_->is_csv() ? measurement_data : measurement_table)(results_, seeds, details), terminal_.out);
+    if (!table_->is_printed()) return;
+    terminal_.err << warning_lines(shown_warnings(results_));
+    for (const Result& result : results_)
+      if (!result.holds() || result.has_unjudged()) terminal_.err << quiet_text(result, {});
   }
 
   // What single changes would have saved.
@@ -239,7 +255,7 @@ class Runner {
       return waiting();
     };
     if (with_page) watched.page = &run.page;
-    watched.story = !options_.quiet || output_ || with_page;
+    watched.story = !options_.quiet || output_ || with_page || table_->is_requested();
     watched.charts = terminal_.out_is_terminal && !options_.quiet && !options_.json;
     run.result = recorded(scenario, watched);
     if (run.result && cost) run.log << cost->text();
@@ -365,7 +381,7 @@ class Runner {
 
   void tell_variants(const std::vector<ScenarioPtr>& scenarios, std::vector<Result>& results) {
     share_stories(results);
-    if (!options_.json) {
+    if (prints_text()) {
       separate();
       if (options_.quiet)
         for (const Result& result : results) terminal_.out << quiet_text(result, text_options({}));
@@ -439,7 +455,7 @@ class Runner {
   }
 
   void tell_seeds(std::vector<Result>& results) {
-    if (!options_.json) {
+    if (prints_text()) {
       separate();
       terminal_.out << seeds_text(results, text_options({}), !options_.quiet);
       if (const std::string hint = warm_start_text(results, text_options({}));
@@ -453,7 +469,7 @@ class Runner {
 
   // `runs` has all seeds of each variant of a file.
   void tell_seeds_table(const Scenario& scenario, std::span<const Result> runs, std::size_t seeds) {
-    if (options_.json) return;
+    if (!prints_text()) return;
     terminal_.out << "\n" << seeds_ending(runs, seeds, text_options({}));
     for (const Result& result : runs) {
       if (result.holds()) continue;
@@ -472,6 +488,7 @@ class Runner {
   Progress progress_;
   std::optional<RunOutput> output_;
   std::optional<OutputFile> page_;
+  std::optional<TableOutput> table_;
   std::vector<PageRun> pages_;
   bool has_named_warm_start_ = false;
   std::vector<Result> results_;

@@ -6,10 +6,12 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
+#include "sim/commands/cli/table_output.hpp"
 #include "sim/commands/sweep/boundary_report.hpp"
 #include "sim/commands/sweep/boundary_search.hpp"
 #include "sim/commands/sweep/shard.hpp"
 #include "sim/commands/sweep/sweep_directory.hpp"
+#include "sim/commands/sweep/sweep_rows.hpp"
 #include "sim/commands/sweep/sweep_runs.hpp"
 #include "sim/commands/sweep/sweep_text.hpp"
 #include "sim/commands/sweep/text_table.hpp"
@@ -22,20 +24,26 @@
 namespace kafkasim::sim {
 namespace {
 
+TableOutput table_output(const SweepOutput& output) {
+  return {output.table, output.csv ? "--csv" : output.json ? "--json" : nullptr};
+}
+
 // Completes the directory, if there is one, prints the results and returns the exit status.
 int report_sweep(const RunStore& store, SweepDirectory* directory, const SweepOutput& output,
                  const std::string& scenario, const Terminal& terminal) {
   const SweepDefinition& sweep = store.sweep();
   const SweepSummary summary = sweep.boundary ? summarize_boundary(store) : summarize_sweep(store);
   if (directory != nullptr) directory->finish(summary);
+  const TableOutput table = table_output(output);
+  if (table.is_requested()) table.write(exported_sweep_table(sweep, summary, output.all, table.is_csv()), terminal.out);
   if (output.csv) {
     write_runs_csv(terminal.out, store);
   } else if (output.json) {
     write_runs_ndjson(terminal.out, store);
-  } else {
+  } else if (!table.is_printed()) {
     terminal.out << plan_text(sweep, terminal)
                  << (sweep.boundary ? boundary_text(store, scenario, terminal)
-                                    : statistics_text(sweep, summary, scenario, terminal));
+                                    : statistics_text(sweep, summary, scenario, output.all, terminal));
     if (directory != nullptr)
       terminal.out << "\n  The results are in " << printable_line(output.directory) << ". To draw them:\n"
                    << command_lines("kafkasim plot " + shell_path(output.directory), terminal);
@@ -153,6 +161,7 @@ int sweep_command(const SweepOptions& options, const Terminal& terminal) {
   if (request.boundary) add_expectation(options.expectation, source.variants, request);
   const std::optional<SweepGrid> grid = load_grid(request, source.text, source.variants, terminal);
   if (!grid) return exit_code::usage;
+  table_output(options.output);  // it fails before the first run
   const SweepDefinition& sweep = grid->definition;
   terminal.err << invalid_cells_text(sweep, terminal);
   const std::size_t jobs = options.jobs == 0 ? all_cores() : options.jobs;
@@ -169,6 +178,8 @@ int sweep_command(const SweepOptions& options, const Terminal& terminal) {
 int merge_command(const std::vector<std::string>& files, const SweepOutput& output, const Terminal& terminal) {
   const MergedShards shards{files};
   const SweepDefinition& sweep = shards.store().sweep();
+  if (table_output(output).is_requested() && sweep.boundary)
+    throw OutputError{"--table: a boundary search has no such table; --out DIR writes boundary.csv"};
   terminal.err << invalid_cells_text(sweep, terminal);
   const std::filesystem::path copy{sweep.file};
   if (output.directory.empty())

@@ -11,6 +11,7 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr const char* kSweepFormat = "kafkasim-sweep";
+constexpr const char* kUseNames[] = {"shown", "basic", "summary", "harm"};
 
 void write_axis(JsonWriter& json, const SweepAxis& axis) {
   json.begin_object();
@@ -33,6 +34,28 @@ SweepAxis axis_from_json(const JsonValue& json) {
     if (value["number"]) axis.values.back().number = std::strtod(value["number"].text().c_str(), nullptr);
   }
   return axis;
+}
+
+void write_metric(JsonWriter& json, const SweepMetric& metric) {
+  json.begin_object(true);
+  json.fields({{"name", metric.name}, {"expression", metric.expression}, {"unit", metric.unit}});
+  if (metric.use != SweepUse::shown) json.field("use", kUseNames[static_cast<std::size_t>(metric.use)]);
+  if (metric.figure != Figure::none)
+    json.fields({{"figure", row_of(metric.figure).name}, {"role", name(metric.role)}, {"client", metric.client}});
+  json.end_object();
+}
+
+SweepMetric metric_from_json(const JsonValue& json) {
+  SweepMetric metric{json["name"].string(), json["expression"].string(), json["unit"].string()};
+  const std::string use = json["use"].string(), figure = json["figure"].string(), role = json["role"].string();
+  for (std::size_t i = 0; i < std::size(kUseNames); ++i)
+    if (use == kUseNames[i]) metric.use = static_cast<SweepUse>(i);
+  for (const FigureRow& row : figure_rows())
+    if (row.name == figure) metric.figure = row.figure;
+  for (int i = 0; i < static_cast<int>(ClientRole::sender); ++i)  // a sender has the name of a producer
+    if (role == name(static_cast<ClientRole>(i))) metric.role = static_cast<ClientRole>(i);
+  metric.client = json["client"].string();
+  return metric;
 }
 
 }  // namespace
@@ -119,9 +142,7 @@ void write_definition(JsonWriter& json, const SweepDefinition& sweep) {
   json.key("last").raw(std::to_string(sweep.last_seed));
   json.end_object();
   json.key("measures").begin_array();
-  for (const SweepMetric& metric : sweep.metrics) {
-    json.record({{"name", metric.name}, {"expression", metric.expression}, {"unit", metric.unit}});
-  }
+  for (const SweepMetric& metric : sweep.metrics) write_metric(json, metric);
   json.end_array();
   json.key("baseline").begin_object(true);
   for (const auto& [axis, value] : sweep.baseline)
@@ -165,8 +186,7 @@ SweepDefinition read_definition(const JsonValue& json, const std::string& source
   sweep.first_seed = *first;
   sweep.last_seed = *last;
   require(sweep.cells() > 0 && sweep.cells() <= kMaxCells && sweep.run_numbers() <= kMaxSweepRuns);
-  for (const JsonValue& metric : json["measures"].elements())
-    sweep.metrics.push_back({metric["name"].string(), metric["expression"].string(), metric["unit"].string()});
+  for (const JsonValue& metric : json["measures"].elements()) sweep.metrics.push_back(metric_from_json(metric));
   for (std::size_t i = 0; i < sweep.axes.size(); ++i)
     if (const auto value = sweep.axes[i].find(json["baseline"][sweep.axes[i].name].string()))
       sweep.baseline[i] = *value;

@@ -14,6 +14,7 @@
 #include "sim/commands/sweep/axis.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/run/figures/figure.hpp"
 
 namespace kafkasim::sim {
 
@@ -25,10 +26,24 @@ inline constexpr const char* kThroughputMetric = "run.throughput";
 inline constexpr const char* kNotTakenMetric = "run.not_taken";
 inline constexpr const char* kFailedMetric = "run.failed";
 
+/// Why a sweep has a metric. If there are several reasons, the first one counts.
+enum class SweepUse : std::uint8_t {
+  shown,    // it is a line of `show`, or every sweep has it
+  basic,    // the files and pictures of a sweep without `show` have it
+  summary,  // the summary of a run can have this figure
+  harm,     // the sweep only checks whether `show` hides this harm, so the CSV files do not have it
+};
+
 struct SweepMetric {
   std::string name;        // unique in the sweep
   std::string expression;  // in the language of `show`; empty if the metric has none
   std::string unit;
+  SweepUse use = SweepUse::shown;
+  Figure figure = Figure::none;  // none for a line of `show`
+  ClientRole role = ClientRole::none;
+  std::string client{};
+
+  bool can_be_summary_row() const { return figure != Figure::none && use != SweepUse::harm; }
 };
 
 /// The copy of the scenario, or of a file that it reads.

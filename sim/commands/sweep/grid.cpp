@@ -1,6 +1,7 @@
 #include "sim/commands/sweep/grid.hpp"
 
 #include <algorithm>
+#include <map>
 #include <ostream>
 #include <set>
 
@@ -167,15 +168,25 @@ class CellLoader {
 
 // Cells can differ in their clients and in `show`, so the sweep has the union of their metrics.
 void add_metrics(SweepGrid& grid, Diagnostics& diagnostics) {
-  std::set<std::string> names;
-  for (const ScenarioPtr& scenario : grid.scenarios) {
-    if (scenario == nullptr) continue;
-    for (const SweepMetric& metric : metrics_of(*scenario, diagnostics))
-      if (names.insert(metric.name).second) grid.definition.metrics.push_back(metric);
+  std::vector<SweepMetric>& metrics = grid.definition.metrics;
+  std::map<std::string, std::size_t> places;
+  // The figures come last, so that the other metrics have the same places with any figures.
+  for (const bool are_figures : {false, true}) {
+    for (const ScenarioPtr& scenario : grid.scenarios) {
+      if (scenario == nullptr) continue;
+      for (SweepMetric& metric : are_figures ? figure_metrics_of(*scenario) : metrics_of(*scenario, diagnostics)) {
+        const auto [place, is_new] = places.try_emplace(metric.name, metrics.size());
+        if (is_new) metrics.push_back(metric);
+        SweepMetric& kept = metrics[place->second];
+        metric.use = std::min(metric.use, kept.use);
+        if (kept.use != SweepUse::shown) kept = std::move(metric);
+      }
+    }
+    if (are_figures) break;
+    metrics.push_back({kThroughputMetric, "", "records/s"});
+    metrics.push_back({kNotTakenMetric, "not_taken()", ""});
+    metrics.push_back({kFailedMetric, "", "%"});
   }
-  grid.definition.metrics.push_back({kThroughputMetric, "", "records/s"});
-  grid.definition.metrics.push_back({kNotTakenMetric, "not_taken()", ""});
-  grid.definition.metrics.push_back({kFailedMetric, "", "%"});
 }
 
 }  // namespace

@@ -45,11 +45,18 @@ std::string record_line(const RunRecord& record, const SweepDefinition& sweep) {
   }
   json.end_array();
   json.key("measures").begin_object();
+  bool has_summary_rows = false;
   for (const SweepMetric& metric : sweep.metrics) {
+    has_summary_rows = has_summary_rows || metric.can_be_summary_row();
     const std::optional<double> value = record.value(metric.name);
     json.key(metric.name).raw(value ? decimal_text(*value) : "null");
   }
   json.end_object();
+  if (has_summary_rows && record.has_figures) {
+    json.key("summary_rows").begin_array();
+    for (const std::string& metric : record.summary_rows) json.string(metric);
+    json.end_array();
+  }
   if (record.warm_start_helps) json.field("warm_start_helps", true);
   if (!record.warnings.empty()) {
     json.key("warnings").begin_object();
@@ -81,6 +88,8 @@ std::optional<RunRecord> read_run_record(const JsonValue& line, const SweepDefin
   for (const SweepMetric& metric : sweep.metrics)
     if (const std::string text = values[metric.name].text(); !text.empty() && text != "null")
       record.values[metric.name] = std::strtod(text.c_str(), nullptr);
+  record.has_figures = static_cast<bool>(line["summary_rows"]);
+  record.summary_rows = line["summary_rows"].strings();
   record.warm_start_helps = line["warm_start_helps"].text() == "true";
   for (const std::string& key : line["warnings"].keys()) record.warnings[key] = line["warnings"][key].string();
   record.error = line["error"].string();

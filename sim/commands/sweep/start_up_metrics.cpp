@@ -3,9 +3,8 @@
 #include <cmath>
 #include <string>
 
-#include "sim/record/result/start_up.hpp"
-#include "sim/run/simulation/simulation.hpp"
-#include "sim/run/world/observers.hpp"
+#include "sim/record/result/result.hpp"
+#include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -68,32 +67,18 @@ std::vector<SweepMetric> start_up_metrics(const Scenario& scenario, const std::v
   for (const SweepMetric& metric : metrics)
     if (const auto [row, group] = start_up_source(scenario, metric.expression);
         row != nullptr && can_have_start_up(scenario, group))
-      added.push_back({metric.name + kAfterStartUp, metric.expression + kAfterStartUp, metric.unit});
+      added.push_back({metric.name + kAfterStartUp, metric.expression + kAfterStartUp, metric.unit, metric.use});
   return added;
 }
 
-void run_with_start_ups(Simulation& simulation, const std::vector<SweepMetric>& metrics, RunRecord& record) {
-  const World& world = simulation.world();
-  bool needs_peaks = false;  // only these need an observer for the whole run
-  for (const SweepMetric& metric : metrics)
-    if (metric.expression.starts_with("max(") && start_up_source(world.scenario(), metric.expression).row != nullptr)
-      needs_peaks = true;
-  LagMeter lag{world};
-  ObserverList observers;
-  observers.add(lag);
-  simulation.observe(&observers);
-  while (lag.watches_events() && (needs_peaks || !lag.start_ups().is_finished()) && simulation.step()) {
-  }
-  simulation.observe(nullptr);
-  simulation.run();
-  for (const SweepMetric& metric : metrics) {
-    const auto [row, group] = start_up_source(world.scenario(), metric.expression);
-    if (row == nullptr) continue;
-    const StartUpFigures figures = start_up_figures(world, lag, group);
-    record.warm_start_helps = record.warm_start_helps || figures.warm_start_helps;
-    if (const std::int64_t value = row->value(figures); value >= 0 && figures.kind != StartUpFigures::Kind::mixed)
-      record.values[metric.name + kAfterStartUp] = static_cast<double>(value) / (metric.unit == "ms" ? 1e6 : 1);
-  }
+void record_after_start_up(const Scenario& scenario, const Result& result, const SweepMetric& metric,
+                           RunRecord& record) {
+  const auto [row, group] = start_up_source(scenario, metric.expression);
+  if (row == nullptr) return;
+  const StartUpFigures& figures = result.start_ups[group].second;
+  record.warm_start_helps = record.warm_start_helps || figures.warm_start_helps;
+  if (const std::int64_t value = row->value(figures); value >= 0 && figures.kind != StartUpFigures::Kind::mixed)
+    record.values[metric.name + kAfterStartUp] = static_cast<double>(value) / (metric.unit == "ms" ? 1e6 : 1);
 }
 
 std::optional<std::size_t> metric_after_start_up(const SweepDefinition& sweep, const SweepSummary& summary,

@@ -9,7 +9,7 @@
 
 namespace kafkasim::sim {
 
-class Simulation;
+struct Result;
 struct Scenario;
 
 /// Tables and pictures add this to the name of a metric that they also show after the start-up.
@@ -18,8 +18,9 @@ inline constexpr const char* kIncludingStartUp = " including start-up";
 /// The metrics after the start-up that belong to `metrics`. Their names end with " after start-up".
 std::vector<SweepMetric> start_up_metrics(const Scenario& scenario, const std::vector<SweepMetric>& metrics);
 
-/// Runs the simulation to its end, and records the values of start_up_metrics().
-void run_with_start_ups(Simulation& simulation, const std::vector<SweepMetric>& metrics, RunRecord& record);
+/// Records the value that `metric` has after the start-up, if a start-up affects it.
+void record_after_start_up(const Scenario& scenario, const Result& result, const SweepMetric& metric,
+                           RunRecord& record);
 
 /// The index of the metric that measures `metric` after the start-up, if the start-up changes a mean noticeably.
 std::optional<std::size_t> metric_after_start_up(const SweepDefinition& sweep, const SweepSummary& summary,

@@ -11,13 +11,15 @@
 #include "sim/common/util/parallel.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/terminal/progress.hpp"
+#include "sim/present/terminal/table_cells.hpp"
+#include "sim/record/result/table/measurements.hpp"
 #include "sim/record/result/warnings/warnings.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/expect/type_check.hpp"
-#include "sim/run/metrics/outcome_fingerprint.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/simulation/warm_start.hpp"
+#include "sim/run/world/observers.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
@@ -31,27 +33,14 @@ std::optional<double> numeric_value(const Value& value) {
 
 // Returns nullopt if a mean of such values has no meaning.
 std::optional<std::string> unit_of(Dimension dimension) {
-  switch (dimension) {
-    case Dimension::duration:
-      return "ms";
-    case Dimension::size:
-      return "bytes";
-    case Dimension::share:
-      return "%";
-    case Dimension::rate:
-      return "records/s";
-    case Dimension::any:
-    case Dimension::count:
-    case Dimension::flag:
-      return "";
-    default:
-      return std::nullopt;
-  }
+  return dimension == Dimension::flag || dimension <= Dimension::rate
+             ? std::optional<std::string>{plain_unit(dimension)}
+             : std::nullopt;
 }
 
 struct MetricSource {
   SweepMetric metric;
-  std::optional<std::size_t> shown{};  // the line of `show`; nullopt for a default metric
+  std::optional<std::size_t> shown{};  // the line of `show`; nullopt for a basic metric
 };
 
 // The instances of a producer count together.
@@ -64,11 +53,12 @@ std::vector<std::string> producer_names(const Scenario& scenario) {
   return names;
 }
 
-std::vector<MetricSource> default_metrics(const Scenario& scenario) {
+// The files of a sweep are released with these metrics.
+std::vector<MetricSource> basic_metrics(const Scenario& scenario) {
   std::vector<MetricSource> sources;
   const auto add = [&](const char* function, const std::string& client, const char* rest, const char* unit) {
     const std::string expression = function + ("(" + client) + rest + ")";
-    sources.push_back({{expression, expression, unit}});
+    sources.push_back({{expression, expression, unit, SweepUse::basic}});
   };
   for (const std::string& name : producer_names(scenario)) {
     add("throughput", name, "", "records/s");
@@ -102,7 +92,18 @@ std::vector<MetricSource> metric_sources(const Scenario& scenario, Diagnostics& 
     else if (names.insert(name).second)
       sources.push_back({{name, line.text, *unit}, i});
   }
-  return sources.empty() ? default_metrics(scenario) : sources;
+  return sources.empty() ? basic_metrics(scenario) : sources;
+}
+
+void add_figure_metrics(ClientRole role, const std::string& process, SweepUse use, std::vector<SweepMetric>& metrics) {
+  const std::string client = without_instance(process);
+  if (!metrics.empty() && metrics.back().role == role && metrics.back().client == client) return;  // another instance
+  for (const FigureRow& row : figure_rows()) {
+    if (!row.is_metric || !row.has_role(role)) continue;
+    if (use == SweepUse::harm ? row.harm >= Harm::wait : row.presence == RowPresence::detail) continue;
+    const std::string call = figure_call(row.figure, client);
+    metrics.push_back({call, call, *unit_of(row.dimension()), use, row.figure, role, client});
+  }
 }
 
 // Evaluates a metric that needs no past values. The scenario stays unchanged, so the run is the one that `run` makes.
@@ -129,21 +130,32 @@ std::optional<double> achieved_throughput(const View& view) {
   return to > from ? static_cast<double>(*acked * 1'000'000'000) / static_cast<double>(nanoseconds(to - from)) : 0;
 }
 
-void record_outcome(const Simulation& simulation, RunRecord& record) {
+void record_outcome(const Simulation& simulation, LagMeter& lag, RunRecord& record) {
   const View view = simulation.view();
-  const Verdict verdict = judge(view);
-  record.fingerprint = outcome_fingerprint(simulation.fingerprint(), view, verdict);
-  for (const Outcome& outcome : evaluate_expectations(view, verdict)) {
+  Verdict verdict = judge(view);
+  const Result result = make_result(simulation, verdict, lag);
+  record.fingerprint = result.fingerprint;
+  for (const ExpectationResult& outcome : result.expectations) {
     record.expectations.emplace_back(outcome.text, outcome.holds);
     if (!outcome.holds) record.status = RunStatus::failed;
   }
-  for (const RunWarning& warning : run_warnings(view, verdict, {})) record.warnings[warning.key()] = warning.text();
+  for (const RunWarning& warning : run_warnings(view, verdict, result.lag))
+    record.warnings[warning.key()] = warning.text();
   if (!record.expectations.empty()) record.values[kFailedMetric] = record.status == RunStatus::failed ? 100 : 0;
+  record.has_figures = true;
+  for (const Measurement& row : measurements_of(result)) {
+    if (!row.type->is_metric || !row.value.is_number()) continue;
+    const std::string call = figure_call(row.type->figure, row.client);
+    record.values[call] = *numeric_value(row.value);
+    if (row.level == RowLevel::table) record.summary_rows.push_back(call);
+  }
   Diagnostics ignored;
-  const std::vector<Shown> shown = evaluate_shown(view, verdict);
-  for (const auto& [metric, line] : metric_sources(view.scenario(), ignored))
-    if (const auto value = line ? numeric_value(shown[*line].value) : final_value(metric.expression, view, verdict))
+  for (const auto& [metric, line] : metric_sources(view.scenario(), ignored)) {
+    if (const auto value =
+            line ? numeric_value(result.shown[*line].measured) : final_value(metric.expression, view, verdict))
       record.values[metric.name] = *value;
+    record_after_start_up(view.scenario(), result, metric, record);
+  }
   if (const auto rate = achieved_throughput(view)) record.values[kThroughputMetric] = *rate;
   if (const auto records = final_value("not_taken()", view, verdict)) record.values[kNotTakenMetric] = *records;
 }
@@ -157,16 +169,40 @@ std::vector<SweepMetric> metrics_of(const Scenario& scenario, Diagnostics& diagn
   return metrics;
 }
 
+std::vector<SweepMetric> figure_metrics_of(const Scenario& scenario) {
+  Diagnostics ignored;
+  const std::vector<MetricSource> sources = metric_sources(scenario, ignored);
+  const SweepUse use = !sources.empty() && sources.front().shown ? SweepUse::harm : SweepUse::summary;
+  std::vector<SweepMetric> metrics;
+  using enum ClientRole;
+  add_figure_metrics(none, "", use, metrics);
+  for (const ProducerSpec& spec : scenario.producers)
+    add_figure_metrics(is_member_producer(spec.name) ? group_producers : producer, spec.name, use, metrics);
+  for (const GroupSpec& spec : scenario.consumers) {
+    add_figure_metrics(spec.share() ? share_group : group, spec.name, use, metrics);
+    for (const MemberSpec& member : spec.members)
+      if (!member.pipeline.name.empty()) add_figure_metrics(pipeline, member.pipeline.name, use, metrics);
+  }
+  for (const SenderSpec& spec : scenario.senders) add_figure_metrics(sender, spec.name, use, metrics);
+  for (const QueueGroupSpec& spec : scenario.receivers) add_figure_metrics(queue_consumer, spec.name, use, metrics);
+  for (const auto& spec : scenario.queues) add_figure_metrics(queue, spec.name, use, metrics);
+  return metrics;
+}
+
 RunRecord simulate_run(const Scenario& scenario, std::uint64_t seed) {
   auto seeded = std::make_shared<Scenario>(scenario);
   seeded->seed = seed;
   try {
     Simulation simulation{seeded};
     simulation.leave_out_latency_parts();
+    LagMeter lag{simulation.world()};
+    ObserverList observers;
+    observers.add(lag);
+    simulation.observe(lag.watches_events() ? &observers : nullptr);
+    simulation.run();
+    simulation.observe(nullptr);
     RunRecord record{.seed = seed};
-    Diagnostics ignored;
-    run_with_start_ups(simulation, metrics_of(scenario, ignored), record);
-    record_outcome(simulation, record);
+    record_outcome(simulation, lag, record);
     return record;
   } catch (const WarmStartFailed& failure) {
     return {.seed = seed, .status = RunStatus::stalled, .error = failure.what()};

@@ -56,6 +56,8 @@ void count_outcome(const RunRecord& record, SweepSummary& summary) {
   RunsWithStatus& runs = summary.statuses[record.status];
   if (runs.count++ == 0) runs.first = record;
   summary.warm_start_helps = summary.warm_start_helps || record.warm_start_helps;
+  summary.lacks_figures = summary.lacks_figures || (!record.has_figures && !record.fingerprint.empty());
+  for (const std::string& metric : record.summary_rows) summary.summary_rows.insert(metric);
   for (const auto& [key, text] : record.warnings)
     if (RunsWithStatus& warned = summary.warnings[key]; warned.count++ == 0) warned.first = record;
   std::set<std::string> failed;
@@ -110,6 +112,7 @@ SweepSummary summarize_sweep(const RunStore& store) {
       row.metrics.push_back(summarize_metric(sweep.metrics[i], std::move(values[i]), baseline[i]));
     summary.cells.push_back(std::move(row));
   }
+  if (summary.lacks_figures) summary.summary_rows.clear();
   return summary;
 }
 
@@ -123,6 +126,7 @@ void write_runs_csv(std::ostream& out, const RunStore& store) {
   store.for_each([&](const RunRecord& record) {
     const std::string start = axis_fields(sweep, record.cell, sweep.axes.size()) + std::to_string(record.seed) + ",";
     for (const SweepMetric& metric : sweep.metrics) {
+      if (metric.use == SweepUse::harm) continue;
       const std::optional<double> value = record.value(metric.name);
       out << start << csv_field(metric.name) << "," << (value ? decimal_text(*value) : "") << ","
           << csv_field(metric.unit) << "\n";
@@ -136,6 +140,7 @@ void write_summary_csv(std::ostream& out, const SweepDefinition& sweep, const Sw
          "difference,difference_low,difference_high,above,equal,below,saturated_runs\n";
   for (const CellSummary& row : summary.cells)
     for (std::size_t i = 0; i < row.metrics.size(); ++i) {
+      if (sweep.metrics[i].use == SweepUse::harm) continue;
       const auto& [values, differences, above, below] = row.metrics[i];
       out << axis_fields(sweep, row.cell, sweep.axes.size()) << csv_field(sweep.metrics[i].name) << ","
           << csv_field(sweep.metrics[i].unit) << "," << values.count << "," << sweep.seeds() - values.count << ","

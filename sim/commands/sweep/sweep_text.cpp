@@ -5,16 +5,19 @@
 #include <map>
 
 #include "sim/commands/sweep/start_up_metrics.hpp"
+#include "sim/commands/sweep/sweep_rows.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/command_text.hpp"
 #include "sim/present/terminal/style.hpp"
+#include "sim/present/terminal/table_layout.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 constexpr std::size_t kMaxListedItems = 10;
+constexpr std::size_t kMaxCellColumns = 12;  // with more cells, each figure gets a table in which they are rows
 
 // Names the cells by the axis values that they share, if no other cell has those values. Otherwise it lists them.
 std::string cell_set_text(const SweepDefinition& sweep, const std::vector<std::size_t>& cells) {
@@ -36,20 +39,22 @@ std::string cell_set_text(const SweepDefinition& sweep, const std::vector<std::s
   return counted(cells.size(), "cell") + " (" + list + ")";
 }
 
-std::string margin_text(const SampleSummary& sample) {
-  if (sample.interval) return "± " + rounded_text(sample.interval->high - sample.mean);
+std::string margin_text(const SweepMetric& metric, const SampleSummary& sample) {
+  if (sample.interval) return "± " + metric_value_text(metric, sample.interval->high - sample.mean);
   return sample.count > 1 ? "constant" : "";
 }
 
-TextRow metric_row(const SweepDefinition& sweep, const CellSummary& cell, std::size_t metric) {
-  const auto& [values, differences, above, below] = cell.metrics[metric];
+TextRow metric_row(const SweepDefinition& sweep, const CellSummary& cell, std::size_t index) {
+  const SweepMetric& metric = sweep.metrics[index];
+  const auto& [values, differences, above, below] = cell.metrics[index];
   TextRow row = axis_labels(sweep, cell.cell);
-  row.push_back(values.count > 0 ? rounded_text(values.mean) : "none");
-  row.push_back(margin_text(values));
-  for (const double value : {values.min, values.max}) row.push_back(values.interval ? rounded_text(value) : "");
+  row.push_back(values.count > 0 ? metric_value_text(metric, values.mean) : "none");
+  row.push_back(margin_text(metric, values));
+  for (const double value : {values.min, values.max})
+    row.push_back(values.interval ? metric_value_text(metric, value) : "");
   if (differences.count > 0) {
-    row.push_back((differences.mean > 0 ? "+" : "") + rounded_text(differences.mean));
-    row.push_back(margin_text(differences));
+    row.push_back((differences.mean > 0 ? "+" : "") + metric_value_text(metric, differences.mean));
+    row.push_back(margin_text(metric, differences));
     row.push_back(std::to_string(above) + "/" + std::to_string(differences.count - above - below) + "/" +
                   std::to_string(below));
   }
@@ -67,7 +72,8 @@ TextRow metric_row(const SweepDefinition& sweep, const CellSummary& cell, std::s
 std::string metric_text(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t index,
                         const Style& style, bool& shows_difference) {
   const SweepMetric& metric = sweep.metrics[index];
-  const std::string heading = "\n  " + style(Colour::bold, printable_line(metric.name)) +
+  const std::string unit = metric.figure == Figure::none ? printable_line(metric.unit) : "";
+  const std::string heading = "\n  " + style(Colour::bold, printable_line(metric_label(sweep, metric))) +
                               (metric_after_start_up(sweep, summary, index) ? kIncludingStartUp : "");
   const SampleSummary& first = summary.cells.front().metrics[index].values;
   const auto everywhere = [&](const auto& condition) {
@@ -79,8 +85,7 @@ std::string metric_text(const SweepDefinition& sweep, const SweepSummary& summar
   if (everywhere([&](const SampleSummary& values) {
         return values.count == sweep.seeds() && values.min == first.min && values.max == first.min;
       }))
-    return heading + ": " + rounded_text(first.min) + (metric.unit.empty() ? "" : " " + printable_line(metric.unit)) +
-           " in every run\n";
+    return heading + ": " + metric_value_text(metric, first.min) + (unit.empty() ? "" : " " + unit) + " in every run\n";
   std::vector<TextRow> rows{axis_headings(sweep)};
   for (const char* name : {"mean", "95 % CI", "min", "max", "difference", "95 % CI", "+/=/-", ""})
     rows.front().push_back(name);
@@ -88,8 +93,7 @@ std::string metric_text(const SweepDefinition& sweep, const SweepSummary& summar
     rows.push_back(metric_row(sweep, cell, index));
     shows_difference = shows_difference || cell.metrics[index].differences.count > 0;
   }
-  return heading + (metric.unit.empty() ? "" : " in " + printable_line(metric.unit)) + "\n" +
-         aligned_table(std::move(rows), sweep.axes.size());
+  return heading + (unit.empty() ? "" : " in " + unit) + "\n" + aligned_table(std::move(rows), sweep.axes.size());
 }
 
 std::string failure_table(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t metric) {
@@ -121,8 +125,10 @@ std::string expectations_text(const SweepDefinition& sweep, const SweepSummary& 
   return text;
 }
 
-std::string explanation_text(const SweepDefinition& sweep, const SweepSummary& summary, bool shows_difference) {
-  std::string text = sweep.seeds() == 1
+std::string explanation_text(const SweepDefinition& sweep, const SweepSummary& summary, bool shows_intervals,
+                             bool shows_difference) {
+  std::string text = !shows_intervals ? "--all prints each row with its confidence interval and its differences."
+                     : sweep.seeds() == 1
                          ? "One seed gives no confidence interval (CI) of a mean."
                          : "Each mean is over the runs of a cell, also for a percentile. A confidence interval (CI) "
                            "covers the variation between seeds, not the error of the simulator's estimated service "
@@ -190,23 +196,38 @@ std::string invalid_cells_text(const SweepDefinition& sweep, const Terminal& ter
 }
 
 std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& summary, const std::string& scenario,
-                            const Terminal& terminal) {
+                            bool all, const Terminal& terminal) {
   const Style style{terminal.out_colours};
-  std::string text;
+  std::string text, expectations;
   bool shows_difference = false, shows_start_up = false;
   for (std::size_t i = 0; i < sweep.metrics.size(); ++i) {
-    const std::string& name = sweep.metrics[i].name;
-    if (is_after_start_up(sweep.metrics[i])) continue;
-    if (const auto after = metric_after_start_up(sweep, summary, i)) {
-      text += metric_text(sweep, summary, *after, style, shows_difference);
-      shows_start_up = true;
-    }
-    if (name == kFailedMetric)
-      text += expectations_text(sweep, summary, i, style);
-    else if (name != kThroughputMetric && name != kNotTakenMetric)
-      text += metric_text(sweep, summary, i, style, shows_difference);
+    const SweepMetric& metric = sweep.metrics[i];
+    if (metric.name == kFailedMetric) expectations = expectations_text(sweep, summary, i, style);
+    if (is_after_start_up(metric) || metric.use > SweepUse::basic) continue;
+    const std::optional<std::size_t> after = metric_after_start_up(sweep, summary, i);
+    shows_start_up = shows_start_up || after;
+    if (!has_own_table(metric, summary)) continue;
+    if (after) text += metric_text(sweep, summary, *after, style, shows_difference);
+    text += metric_text(sweep, summary, i, style, shows_difference);
   }
-  text += "\n" + indented_paragraph(explanation_text(sweep, summary, shows_difference), terminal.columns);
+  bool shows_intervals = !text.empty();
+  FigureSelection figures = select_figures(sweep, summary, all);
+  const bool are_hidden_harms = !figures.rows.empty() && summary.summary_rows.empty();
+  if (are_hidden_harms) text += "\n  " + style(Colour::yellow, "These harms differ too, and `show` lacks them:") + "\n";
+  if (all || summary.cells.size() > kMaxCellColumns) {
+    for (const std::size_t row : figures.rows) text += metric_text(sweep, summary, row, style, shows_difference);
+    shows_intervals = true;
+  } else if (!figures.rows.empty()) {
+    text += (are_hidden_harms ? "" : "\n") +
+            layout_text(table_of_means(sweep, summary, figures.rows, false),
+                        {terminal.out_colours, static_cast<std::size_t>(terminal.columns)});
+  }
+  if (shows_start_up && !summary.summary_rows.empty())
+    figures.notes.push_back(Message{"summary.note.after-start-up"}.sentence());
+  for (std::size_t i = 0; i < figures.notes.size(); ++i)
+    text += (i == 0 ? "\n" : "") + indented_paragraph(figures.notes[i], terminal.columns);
+  text += expectations + "\n" +
+          indented_paragraph(explanation_text(sweep, summary, shows_intervals, shows_difference), terminal.columns);
   if (shows_start_up && summary.warm_start_helps)
     text += indented_paragraph(say("summary.warm-start"), terminal.columns);
   if (const auto failed = summary.statuses.find(RunStatus::failed); failed != summary.statuses.end()) {

@@ -47,6 +47,14 @@ TextRow axis_labels(const SweepDefinition& sweep, std::size_t cell) {
   return labels;
 }
 
+TextRow setting_texts(const SweepDefinition& sweep, std::size_t cell) {
+  TextRow texts = axis_labels(sweep, cell);
+  const TextRow headings = axis_headings(sweep);
+  for (std::size_t i = 0; i < texts.size(); ++i)
+    if (sweep.axes[i].name != kVariantAxis) texts[i] = headings[i] + "=" + texts[i];
+  return texts;
+}
+
 std::string rounded_text(double number) {
   if (std::abs(number) >= 1e18) return decimal_text(number);
   if (std::abs(number) >= 999.95) return grouped(std::llround(number));

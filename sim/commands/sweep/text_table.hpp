@@ -19,6 +19,8 @@ std::string aligned_table(std::vector<TextRow> rows, std::size_t first_number);
 TextRow axis_headings(const SweepDefinition& sweep);
 /// The cell's value on each axis.
 TextRow axis_labels(const SweepDefinition& sweep, std::size_t cell);
+/// A text such as "linger.ms=5" for each axis. A variant needs only its name.
+TextRow setting_texts(const SweepDefinition& sweep, std::size_t cell);
 
 /// Rounds to about four significant digits, as in "12,346" or "0.01235".
 std::string rounded_text(double number);

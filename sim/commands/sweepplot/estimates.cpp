@@ -7,6 +7,7 @@
 #include "sim/commands/sweep/boundary_search.hpp"
 #include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/sweep_directory.hpp"
+#include "sim/commands/sweep/sweep_rows.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -115,8 +116,12 @@ SweepEstimates read_estimates(const std::filesystem::path& directory) {
   }
   if (store.size() < sweep.runs()) refuse_incomplete(directory, store);
   const SweepSummary summary = summarize_sweep(store);
-  for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric) {
-    if (is_after_start_up(sweep.metrics[metric])) continue;
+  std::vector<std::size_t> metrics = select_figures(sweep, summary).rows;
+  for (std::size_t i = 0; i < sweep.metrics.size(); ++i)
+    if (sweep.metrics[i].use <= SweepUse::basic && !is_after_start_up(sweep.metrics[i]) &&
+        std::find(metrics.begin(), metrics.end(), i) == metrics.end())
+      metrics.push_back(i);
+  for (const std::size_t metric : metrics) {
     const auto add = [&](std::size_t index, const char* label) {
       estimates.means.emplace_back(quantity_of(sweep, summary, index, false)).metric.name += label;
       estimates.differences.emplace_back(quantity_of(sweep, summary, index, true)).metric.name += label;

@@ -34,7 +34,8 @@ struct SweepQuantity {
 
 struct SweepEstimates {
   SweepDefinition sweep;
-  /// Both are in the order of the metrics. A boundary search has only one mean, the share of failing seeds.
+  /// Both have the figures that the sweep prints, and then the metrics of `show` or the basic ones. A boundary search
+  /// has only one mean, the share of failing seeds.
   std::vector<SweepQuantity> means{}, differences{};
 };
 

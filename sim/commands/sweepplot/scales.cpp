@@ -73,7 +73,9 @@ Scale quantity_scale(const SweepQuantity& quantity, bool logarithmic) {
     highest_mean = std::max(highest_mean, cell->mean);
     if (cell->mean > 0) lowest_positive = std::min(lowest_positive, cell->mean);
   }
-  const auto& [name, expression, unit] = quantity.metric;
+  const SweepMetric& metric = quantity.metric;
+  const std::string name{metric.figure == Figure::none ? metric.name : row_of(metric.figure).label};
+  const std::string& unit = metric.unit;
   if (quantity.is_difference) return linear_scale(low, high, "Difference", unit);
   if (quantity.is_latency() && highest_mean > 0 &&
       (logarithmic || (lowest_mean > 0 && highest_mean > 100 * lowest_mean))) {

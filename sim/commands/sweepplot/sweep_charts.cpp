@@ -7,6 +7,7 @@
 #include <span>
 
 #include "core/base/stable_order.hpp"
+#include "sim/commands/sweep/sweep_rows.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/commands/sweepplot/scales.hpp"
 #include "sim/present/plot/key_metrics.hpp"
@@ -67,15 +68,6 @@ std::string varying_text(const SweepDefinition& sweep, const TextRow& texts, std
   return text;
 }
 
-// A text such as "linger.ms=5" for each axis. A variant needs only its name.
-TextRow setting_texts(const SweepDefinition& sweep, std::size_t cell) {
-  TextRow texts = axis_labels(sweep, cell);
-  const TextRow headings = axis_headings(sweep);
-  for (std::size_t i = 0; i < texts.size(); ++i)
-    if (sweep.axes[i].name != kVariantAxis) texts[i] = headings[i] + "=" + texts[i];
-  return texts;
-}
-
 std::string quantity_title(const SweepDefinition& sweep, const SweepQuantity& quantity) {
   if (quantity.is_failure_share())
     return "Runs that fail " +
@@ -86,7 +78,7 @@ std::string quantity_title(const SweepDefinition& sweep, const SweepQuantity& qu
     coordinates[axis] = value;
     append_part(baseline, ", ", setting_texts(sweep, sweep.cell_at(coordinates))[axis]);
   }
-  return (quantity.metric.name == kThroughputMetric ? "Achieved throughput" : quantity.metric.name) +
+  return (quantity.metric.name == kThroughputMetric ? "Achieved throughput" : metric_label(sweep, quantity.metric)) +
          (quantity.is_difference ? ": difference from " + baseline : "");
 }
 

@@ -49,7 +49,6 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.note.with-start-up", "the figures include the group's start-up"},
     {"summary.note.no-keys", "records without a key have an order only within each partition"},
     {"summary.note.first-processing", "key order and latency count each record only the first time"},
-    {"summary.other-table", "Other measurements"},
     {"summary.answer", "Answer: {text}"},
     {"summary.chart.lag", "committed lag of group {group}, 0 to {top}"},
     {"summary.chart.latency", "latency of group {group} by send time, 0 to {top}"},

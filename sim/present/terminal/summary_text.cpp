@@ -393,15 +393,10 @@ std::string summary_text(const std::vector<Result>& results, const TextOptions& 
     return text + after_empty_line(answer) + after_empty_line(table_text(variants, options)) + last_lines;
   // The question at the top has scrolled away. The shell's prompt takes the last row.
   const std::string conclusion = paragraph(variants.front().question, options) + answer;
-  const std::string fixed = conclusion + last_lines + "\n";
-  const auto line_count = [](const std::string& lines) {
-    return static_cast<std::size_t>(std::count(lines.begin(), lines.end(), '\n'));
-  };
-  const std::size_t used = line_count(fixed);
-  const SplitTable table = split_measurements(variants, options.rows - std::min(options.rows, used), options);
-  const bool has_spare_row = used + line_count(table.main) < options.rows;
-  return text + after_empty_line(table.other) + "\n" + conclusion + (has_spare_row ? "\n" : "") + table.main +
-         last_lines;
+  const std::string table = table_text(variants, options), screen = conclusion + table + last_lines;
+  const bool has_spare_row =
+      static_cast<std::size_t>(std::count(screen.begin(), screen.end(), '\n')) + 1 != options.rows;
+  return text + "\n" + conclusion + (has_spare_row ? "\n" : "") + table + last_lines;
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {

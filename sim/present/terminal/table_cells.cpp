@@ -31,6 +31,26 @@ std::string text_of_cell(const TableCell& cell) {
                                                : to_text(value);
 }
 
+std::string plain_text_of_cell(const TableCell& cell) {
+  const Value& value = cell.value;
+  if (!value.is_number()) return value.is_none() ? "" : text_of_cell(cell);
+  if (value.kind != Value::Kind::duration && value.divisor == 1) return std::to_string(value.number);
+  std::string text = value.kind == Value::Kind::duration
+                         ? millis_text(Duration{value.number})
+                         : std::to_string(static_cast<double>(value.number) / static_cast<double>(value.divisor));
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return text;
+}
+
+const char* plain_unit(Dimension dimension) {
+  return dimension == Dimension::duration ? "ms"
+         : dimension == Dimension::size   ? "bytes"
+         : dimension == Dimension::share  ? "%"
+         : dimension == Dimension::rate   ? "records/s"
+                                          : "";
+}
+
 // A fraction of 100 or more is rounded to a whole number.
 TableCell shown_cell(const ShownValue& shown) {
   const Value& value = shown.measured;
@@ -53,6 +73,17 @@ std::vector<std::string> VariantColumns::headings() const {
   if (variants() == 1) return {say("summary.seeds.min"), say("summary.seeds.median"), say("summary.seeds.max")};
   std::vector<std::string> names;
   for (std::size_t variant = 0; variant < variants(); ++variant) names.push_back(variant_name(variant));
+  return names;
+}
+
+std::vector<std::string> VariantColumns::data_headings() const {
+  std::vector<std::string> names;
+  for (std::size_t variant = 0; variant < variants(); ++variant) {
+    const std::string name = variants() > 1 ? variant_name(variant) : "";
+    if (seeds_ == 1) names.push_back(name);
+    for (const char* statistic : {"min", "median", "max"})
+      if (seeds_ > 1) names.push_back(name + (name.empty() ? "" : " ") + statistic);
+  }
   return names;
 }
 

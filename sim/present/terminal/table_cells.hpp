@@ -17,6 +17,10 @@ struct TableCell {
 
 /// "-" stands for a value that was not measured.
 std::string text_of_cell(const TableCell& cell);
+/// A number without its unit and without commas, or a word. It is empty for a value that was not measured.
+std::string plain_text_of_cell(const TableCell& cell);
+/// The unit of such a number, as in the files of a sweep.
+const char* plain_unit(Dimension dimension);
 TableCell shown_cell(const ShownValue& shown);
 
 struct ReducedCells {
@@ -34,6 +38,8 @@ class VariantColumns {
   std::string variant_name(std::size_t variant) const;
   /// A single run needs no heading.
   std::vector<std::string> headings() const;
+  /// A heading for each of the reduced cells.
+  std::vector<std::string> data_headings() const;
   /// `cells` has a value for each run.
   ReducedCells reduce(RowKind kind, const std::vector<TableCell>& cells) const;
   /// The text of each column.

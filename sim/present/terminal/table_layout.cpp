@@ -1,8 +1,6 @@
 #include "sim/present/terminal/table_layout.hpp"
 
 #include <algorithm>
-#include <cstdint>
-#include <set>
 #include <utility>
 
 #include "sim/common/text/number_format.hpp"
@@ -160,22 +158,6 @@ std::string tables_text(PrintedTable table, const TextOptions& options) {
   return layout_text(shown, options) + (table.lines.empty() ? "" : layout_text(table, options));
 }
 
-enum class LineInterest : std::uint8_t { only_zeros, same_in_all_variants, differs, harm, shown };
-
-// That no record is lost is a result too, so the zeros of durability count as values.
-LineInterest interest_of(const TableLine& line) {
-  bool has_value = false, differs = false;
-  for (const std::string& cell : line.cells) {
-    has_value = has_value || (cell != "0" && cell != "-");
-    differs = differs || cell != line.cells.front();
-  }
-  if (line.kind == RowKind::shown) return LineInterest::shown;
-  if (line.kind == RowKind::problem && has_value) return LineInterest::harm;
-  if (differs) return LineInterest::differs;
-  return has_value || line.section == TableSection::durability ? LineInterest::same_in_all_variants
-                                                               : LineInterest::only_zeros;
-}
-
 }  // namespace
 
 std::string section_title(TableSection section) {
@@ -199,25 +181,6 @@ std::string layout_text(const PrintedTable& table, const TextOptions& options) {
 
 std::string measurements_text(std::span<const Result> runs, std::size_t seeds, const TextOptions& options) {
   return tables_text(measurement_table(runs, seeds, options.all_figures), options);
-}
-
-SplitTable split_measurements(std::span<const Result> variants, std::size_t rows, const TextOptions& options) {
-  const PrintedTable whole = measurement_table(variants, 1, options.all_figures);
-  std::set<std::size_t> moved;
-  for (;;) {
-    PrintedTable main{whole.title, whole.columns, {}, whole.notes}, other{say("summary.other-table"), whole.columns};
-    std::size_t kept = 0, next = 0;
-    for (std::size_t i = 0, parent = 0; i < whole.lines.size(); ++i) {
-      if (whole.lines[i].kind != RowKind::part) parent = i;  // a part stays with the time above it
-      (moved.contains(parent) ? other : main).lines.push_back(whole.lines[i]);
-      if (parent != i || moved.contains(i)) continue;
-      if (kept++ == 0 || interest_of(whole.lines[i]) <= interest_of(whole.lines[next])) next = i;
-    }
-    const std::string text = tables_text(std::move(main), options);
-    if (kept <= 1 || static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) <= rows)
-      return {text, moved.empty() ? "" : tables_text(std::move(other), options)};
-    moved.insert(next);
-  }
 }
 
 std::string table_text(const std::vector<Result>& variants, const TextOptions& options) {

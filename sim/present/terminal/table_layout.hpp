@@ -19,11 +19,4 @@ std::string layout_text(const PrintedTable& table, const TextOptions& options);
 /// The table of these runs, which has `seeds` results for each variant in turn.
 std::string measurements_text(std::span<const Result> runs, std::size_t seeds, const TextOptions& options);
 
-struct SplitTable {
-  std::string main, other;  // `other` is empty if the whole table fits
-};
-
-/// Moves the least informative lines into a second table, until the first has at most `rows` rows or only one line.
-SplitTable split_measurements(std::span<const Result> variants, std::size_t rows, const TextOptions& options);
-
 }  // namespace kafkasim::sim

@@ -29,6 +29,8 @@ struct ClientCells {
   std::string client;
   std::vector<TableCell> cells;  // by run
   bool is_visible = false;       // in some run
+  std::string metric{};
+  Dimension dimension = Dimension::any;
 };
 
 struct CollectedRow {
@@ -74,14 +76,16 @@ class TableLines {
     stable_order(rows_, [](const CollectedRow& a, const CollectedRow& b) { return a.type < b.type; });
   }
 
-  PrintedTable build() {
+  PrintedTable build(bool plain) {
     table_ = {seeds_ > 1 ? say("summary.seeds.title", {{"seeds", seeds_}}) : say("summary.measurements"),
-              columns_.headings()};
+              plain ? columns_.data_headings() : columns_.headings()};
     for (CollectedRow& row : rows_) {
       std::erase_if(row.clients, [](const ClientCells& client) { return !client.is_visible; });
       if (row.clients.empty()) continue;
       if (row.type->kind == RowKind::note)
         add_notes(row);
+      else if (plain)
+        add_data_lines(row);
       else if (row.clients.size() > kMaxSeparateClients && !details_)
         add_folded_line(row);
       else
@@ -105,6 +109,9 @@ class TableLines {
     if (is_new) clients.push_back({printable_line(client), std::vector<TableCell>(runs_)});
     ClientCells& cells = clients[place->second];
     cells.cells[run] = measurement.shown != nullptr ? shown_cell(*measurement.shown) : TableCell{measurement.value};
+    if (is_new && measurement.type->is_metric) cells.metric = figure_call(measurement.type->figure, measurement.client);
+    if (measurement.shown != nullptr) cells.metric = measurement.shown->expression;
+    cells.dimension = measurement.shown != nullptr ? measurement.shown->dimension : measurement.type->dimension();
     if (measurement.role == ClientRole::real_group && measurement.value.is_none())
       cells.cells[run].own_text = say("summary.not-measured");
     if (measurement.level > (details_ ? RowLevel::details : RowLevel::table) || std::exchange(cells.is_visible, true))
@@ -121,6 +128,16 @@ class TableLines {
                             row.label + (clients.empty() ? "" : " (" + clients + ")"), columns_.texts(reduced),
                             reduced.notes});
     return table_.lines.back();
+  }
+
+  void add_data_lines(const CollectedRow& row) {
+    for (const ClientCells& client : row.clients) {
+      TableLine line{row.type->section, row.type->kind, row.label, {}, {}, client.client, client.metric};
+      line.unit = plain_unit(client.dimension);
+      for (const TableCell& cell : columns_.reduce(row.type->kind, client.cells).cells)
+        line.cells.push_back(plain_text_of_cell(cell));
+      table_.lines.push_back(std::move(line));
+    }
   }
 
   std::vector<EqualClients> equal_clients(const CollectedRow& row) const {
@@ -220,7 +237,11 @@ class TableLines {
 }  // namespace
 
 PrintedTable measurement_table(std::span<const Result> runs, std::size_t seeds, bool details) {
-  return TableLines{runs, seeds, details}.build();
+  return TableLines{runs, seeds, details}.build(false);
+}
+
+PrintedTable measurement_data(std::span<const Result> runs, std::size_t seeds, bool details) {
+  return TableLines{runs, seeds, details}.build(true);
 }
 
 }  // namespace kafkasim::sim

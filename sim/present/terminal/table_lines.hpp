@@ -19,6 +19,7 @@ struct TableLine {
   std::string label;               // with the names of its clients, if others have other values
   std::vector<std::string> cells;  // by column
   std::vector<std::string> notes{};
+  std::string client{}, metric{}, unit{};  // only for CSV
 };
 
 struct PrintedTable {
@@ -30,5 +31,8 @@ struct PrintedTable {
 
 /// `runs` has `seeds` results for each variant in turn. `details` adds all other figures, and folds no clients.
 PrintedTable measurement_table(std::span<const Result> runs, std::size_t seeds, bool details);
+/// The same table for CSV. Each client has its own line and is not in the label. Each cell has a plain number, a word
+/// or nothing, and times are in milliseconds.
+PrintedTable measurement_data(std::span<const Result> runs, std::size_t seeds, bool details);
 
 }  // namespace kafkasim::sim

@@ -56,6 +56,14 @@ void add_sets(CLI::App& command, std::vector<std::string>& sets) {
       "option.");
 }
 
+void add_table(CLI::App& command, std::string& table) {
+  add(command, "--table", "FILE", table,
+      "Write the table to this file, whose name ends in .csv or .md. With `csv` or `md` in place of a file, print only "
+      "the table in that format.")
+      ->check(
+          [](const std::string& text) -> std::string { return text.empty() ? "needs a file name, csv or md" : ""; });
+}
+
 // Each value becomes a variant. The reader finds the option among the sets.
 void add_vary(CLI::App& command, std::vector<std::string>& sets) {
   const auto take = [&sets](const std::vector<std::string>& options) {
@@ -236,6 +244,7 @@ void describe_run(CLI::App& run, Arguments& arguments) {
   run.add_flag("--all", options.all, "Show the whole section Timeline, and all metrics and expectations.");
   CLI::Option* json = run.add_flag("--json", options.json, "Print the content of result.json instead of the summary.");
   run.add_flag("--quiet", options.quiet, "Print one line per run, and the expectations that fail.")->excludes(json);
+  add_table(run, options.table);
   add(run, "-o,--out", "DIR", options.out,
       "Write the result, events, time series, latencies and the scenario to this directory. Only files that kafkasim "
       "wrote there before are replaced.");
@@ -320,6 +329,9 @@ void add_sweep_output(CLI::App& command, SweepOutput& output) {
       ->check([](const std::string& text) -> std::string { return text.empty() ? "needs a directory" : ""; });
   CLI::Option* csv = command.add_flag("--csv", output.csv, "Print the content of runs.csv instead of the tables.");
   command.add_flag("--json", output.json, "Print the content of runs.ndjson instead of the tables.")->excludes(csv);
+  command.add_flag("--all", output.all,
+                   "Print each row of the summary with its confidence interval and its differences.");
+  add_table(command, output.table);
 }
 
 void describe_sweep(CLI::App& sweep, CLI::App& merge, Arguments& arguments) {
@@ -338,13 +350,13 @@ void describe_sweep(CLI::App& sweep, CLI::App& merge, Arguments& arguments) {
   add_jobs(sweep, options.jobs);
   add_sweep_output(sweep, options.output);
   sweep.add_flag("--dry-run", options.dry_run, "Check all cells, count the runs, and estimate the time from one run.")
-      ->excludes("--csv", "--json");
+      ->excludes("--csv", "--json", "--table");
   add(sweep, "--shard", "I/N", options.shard,
       "Run only part I of N, and print it for `kafkasim merge`. I is from 0 to N-1.")
-      ->excludes("--out", "--csv", "--json");
+      ->excludes("--out", "--csv", "--json", "--table");
   add(sweep, "--boundary", "PATH=LOW..HIGH", options.boundary,
       "Search this range for the values at which an expectation starts to fail.")
-      ->excludes("--baseline");
+      ->excludes("--baseline", "--table");
   add(sweep, "--of", "EXPECTATION", options.expectation,
       "The expectation of the search: its number in `expect`, a part of its text, or a new condition (default: all).")
       ->needs("--boundary");

@@ -1,0 +1,50 @@
+#include "sim/commands/cli/table_output.hpp"
+
+#include <cctype>
+#include <ostream>
+
+#include "sim/commands/sweep/definition.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/present/terminal/table_export.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxTableBytes = std::size_t{8} << 20;
+
+// People add their own text to a Markdown file. This last line shows that nobody has.
+std::string markdown_trailer(std::string_view table) {
+  return "\n<!-- kafkasim " + content_hash(table).substr(0, 8) + " -->\n";
+}
+
+FileAuthor table_author(std::string_view text) {
+  const std::string_view table = text.substr(0, text.rfind("\n<!--"));
+  return text.substr(table.size()) == markdown_trailer(table) || is_table_csv(text) ? FileAuthor::kafkasim
+                                                                                    : FileAuthor::user;
+}
+
+}  // namespace
+
+TableOutput::TableOutput(const std::string& value, const char* excluded_option)
+    : is_printed_{value == "csv" || value == "md"} {
+  if (value.empty()) return;
+  if (is_printed_ && excluded_option != nullptr)
+    throw OutputError{"--table " + value + " and " + excluded_option +
+                      " both need standard output; give --table a file, such as table." + value};
+  std::string format = is_printed_ ? "." + value : std::filesystem::path{value}.extension().string();
+  for (char& c : format) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  is_csv_ = format == ".csv";
+  if (!is_printed_) file_.emplace(value, "--table", table_author, kMaxTableBytes);
+  if (!is_csv_ && format != ".md")
+    throw OutputError{"--table " + value + ": give a file that ends in .csv or .md, or write csv or md to print it"};
+}
+
+void TableOutput::write(const PrintedTable& table, std::ostream& out) const {
+  const std::string text = is_csv_ ? table_csv(table) : table_markdown(table);
+  if (file_)
+    file_->write(is_csv_ ? text : text + markdown_trailer(text));
+  else
+    out << text;
+}
+
+}  // namespace kafkasim::sim
