@@ -165,6 +165,7 @@ kafkasim_test(diagram_groups ${python} ${here}/page/diagram_state.py ${program} 
 kafkasim_test(report_server ${pytest} ${here}/report_server)
 kafkasim_test(diagram_links ${pytest} ${here}/page/test_diagram_links.py ${here}/page/test_diagram_consumers.py)
 kafkasim_test(steps ${pytest} ${here}/page/test_steps.py)
+kafkasim_test(shown-figures ${pytest} ${here}/page/test_shown_figures.py)
 kafkasim_test(exercises ${pytest} ${here}/exercises/test_shipped.py)
 kafkasim_test(exercise_command ${pytest} ${here}/exercises/test_command.py)
 kafkasim_test(exercise_files ${pytest} ${here}/exercises/test_teacher_files.py)

@@ -122,10 +122,10 @@ def check_lag(session: Session) -> None:
     browser = session.browser
     session.start("lag")
     change_settings(browser, "shipping", "members-4")
-    before, after = (int(figure.replace(",", "")) for figure in compared(browser)["unprocessed in the log, peak"])
+    before, after = (int(figure.replace(",", "")) for figure in compared(browser)["lag, peak"])
     assert before > 2900 and after > 2900 and "partitions" in browser.text(".task")
     change_settings(browser, "orders", "partitions-4")
-    assert int(compared(browser)["unprocessed in the log, peak"][1]) < 100
+    assert int(compared(browser)["lag, peak"][1]) < 100
 
 
 def check_protocols(session: Session) -> None:

@@ -54,7 +54,7 @@ def four_groups(browser: Browser, summary: str) -> Facts:
         curves = f"{chart} [role=img] path:is(.curve, .dots)"
         yield "four colours", len(set(styles(browser, curves))) == 4
         yield "equal weights", len(set(styles(browser, curves, "strokeWidth"))) == 1
-        peaks = re.findall(r"(?:max|within) ([\d,.]+(?: m?s\b)?)", browser.text(f"{chart} .legend"))
+        peaks = re.findall(r"(?:max|peak): ([\d,.]+(?: m?s\b)?)", browser.text(f"{chart} .legend"))
         yield f"the summary has {peaks}", len(peaks) == 4 and all(peak in summary for peak in peaks)
     for group in (client for client in clients(browser) if client["kind"] == "group"):
         for chart, figure in ((LATENCY, group["latency_figure"]), (WAITING, group["waiting_figure"])):

@@ -80,8 +80,20 @@ def test_the_comparison_is_the_table_of_the_summary(server, tmp_path):
     (tmp_path / "a.yaml").write_text(SCENARIO + "variants: { a: {}, b: { producers.checkout.config.acks: 0 } }\n")
     table = kafkasim("run", tmp_path / "a.yaml", "--set", edits[0]).stdout.split("Measurements")[1]
     assert len(comparison["rows"]) > 10
-    for _, label, before, after in comparison["rows"]:
+    for _, label, before, after, _ in comparison["rows"]:
         assert " ".join(f"{label} {before} {after}".split()) in " ".join(table.split())
+
+
+def test_the_comparison_marks_only_the_figures_that_differ_clearly(server):
+    before = {"file": "a.yaml", "text": SCENARIO}
+
+    def changed(*edits: str) -> tuple[str, set[str]]:
+        comparison = server.ask(edit=list(edits), before=before)["page"]["runs"][0]["comparison"]
+        return comparison["trend"], {label for _, label, _, _, has_changed in comparison["rows"] if has_changed}
+
+    assert changed("producers.checkout.config.linger.ms=6") == ("same", set())
+    trend, labels = changed("producers.checkout.config.linger.ms=500")
+    assert trend == "worse" and "send to ack, median" in labels
 
 
 def test_an_earlier_timeline_that_does_not_fit_keeps_its_duration(server):

@@ -101,14 +101,14 @@ def compare_lag(run):
         run.same("lag", f"lag({group})", lag["at_end"], run.shown.get(f"lag({group})"))
         run.same("lag", f"report, {group}", lag["max"], run.page["lag"][group]["max"])
         run.same("lag", f"end of lag.csv, {group}", lag["at_end"], run.series["lag"][group][-1])
-        run.not_above("lag", f"lag.csv, {group}", lag["max"], run.series["lag"][group])
+        run.same("lag", f"lag.csv, {group}", lag["max"], peak(run.series["lag"][group]))
         run.not_above("lag", f"report's series, {group}", lag["max"], run.page["series"]["lag"][group])
         run.not_above("lag", f"metrics.om, {group}", lag["max"], map(sum, scraped[group].values()))
         run.not_above("lag", f"metrics.om, partitions of {group}", lag["max_partition"],
                       map(max, scraped[group].values()))
         run.same("backlog", f"max(backlog({group}))", lag["max_backlog"], run.shown.get(f"max(backlog({group}))"))
         run.same("backlog", f"report, {group}", lag["max_backlog"], run.page["lag"][group]["max_backlog"])
-        run.not_above("backlog", f"backlog.csv, {group}", lag["max_backlog"], run.series["backlog"][group])
+        run.same("backlog", f"backlog.csv, {group}", lag["max_backlog"], peak(run.series["backlog"][group]))
         run.not_above("backlog", f"report's series, {group}", lag["max_backlog"], run.page["series"]["backlog"][group])
     for line in run.result["findings"] + run.result["story"]:
         told = {**(line["reason"] or {}).get("args", {}), **line["message"]["args"]}

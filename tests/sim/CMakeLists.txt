@@ -22,7 +22,7 @@ kafkasim_unit_tests(sim
   present/terminal/shell_text_test.cpp
   present/terminal/progress_test.cpp present/terminal/summary_text_test.cpp record/recorder/fact_lines.cpp
   record/recorder/facts_test.cpp record/recorder/lag_test.cpp record/recorder/series_test.cpp
-  present/plot/flow_test.cpp
+  present/files/stored_figures_test.cpp present/plot/flow_test.cpp
   record/recorder/waits_test.cpp record/result/result_test.cpp record/trace/trace_compare_test.cpp
   scenario/expression/parser_test.cpp scenario/expression/value_test.cpp scenario/import/import_test.cpp
   scenario/literals/iso_duration_test.cpp scenario/literals/properties_test.cpp scenario/literals/values_test.cpp

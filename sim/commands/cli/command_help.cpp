@@ -178,7 +178,7 @@ std::span<const CommandText> command_texts() {
       {"plot",
        "Draw consumer lag, latency and other plots",
        "For a scenario, or with `-o`, it draws one picture for a slide and prints its name. The picture has the plots "
-       "that the scenario names. Otherwise it has the latency by send time and the unprocessed records, or the order "
+       "that the scenario names. Otherwise it has the latency by send time and the lag, or the order "
        "or "
        "the partition pauses if they are the summary's first problem. For a result directory without `-o`, it writes "
        "all "

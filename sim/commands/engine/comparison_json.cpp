@@ -1,13 +1,40 @@
 #include "sim/commands/engine/comparison_json.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/terminal/table_layout.hpp"
 #include "sim/present/terminal/table_lines.hpp"
+#include "sim/run/figures/figure_comparison.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+// The number in a run's line of `show`, if it is a time, or else -1.
+std::int64_t shown_time(const Result& result, const std::string& label) {
+  for (const ShownValue& shown : result.shown)
+    if (shown.label == label && shown.measured.kind == Value::Kind::duration) return shown.measured.number;
+  return -1;
+}
+
+// compare_figures() decides about a harm. Any other value has changed if its text has, except that a time must differ
+// by more than runs vary by chance.
+bool has_changed(const TableLine& line, const std::vector<Result>& runs, const FigureComparison& comparison) {
+  if (line.cells.front() == line.cells.back()) return false;
+  const FigureRow* row = line.kind == RowKind::shown ? nullptr : find_figure(line.label);
+  if (row == nullptr || row->harm == Harm::none) {
+    const std::int64_t before = shown_time(runs.front(), line.label), after = shown_time(runs.back(), line.label);
+    const std::int64_t low = std::min(before, after);
+    return low < 0 || is_clearly_worse(SymptomKind::latency, true, low, std::max(before, after));
+  }
+  for (const FigureChange& change : comparison.changes)
+    if (change.after.figure == row->figure) return true;
+  return false;
+}
+
+}  // namespace
 
 std::string comparison_json(ComparedRun before, ComparedRun after) {
   std::vector<Result> runs;
@@ -19,12 +46,15 @@ std::string comparison_json(ComparedRun before, ComparedRun after) {
   json.raw(before.traffic_seconds);
   json.raw(after.traffic_seconds);
   json.end_array();
+  const FigureComparison comparison = compare_figures(figure_values(runs.front()), figure_values(runs.back()));
+  json.field("trend", name(comparison.trend));
   json.key("rows").begin_array();
   for (const TableLine& line : measurement_table(runs, 1, false).lines) {
     json.begin_array();
     json.string(section_title(line.section));
     json.string(line.label);
     for (const std::string& cell : line.cells) json.string(cell);
+    json.boolean(has_changed(line, runs, comparison));
     json.end_array();
   }
   json.end_array();

@@ -12,7 +12,8 @@ struct ComparedRun {
   std::string traffic_seconds;  // a JSON number
 };
 
-/// The summary's table for both runs, as {"traffic": [SECONDS, SECONDS], "rows": [[SECTION, LABEL, BEFORE, AFTER]]}.
+/// The summary's table for both runs, as
+/// {"traffic": [SECONDS, SECONDS], "trend": TREND, "rows": [[SECTION, LABEL, BEFORE, AFTER, HAS_CHANGED]]}.
 std::string comparison_json(ComparedRun before, ComparedRun after);
 
 }  // namespace kafkasim::sim

@@ -22,7 +22,7 @@ std::span<const Template> diagram_templates() {
       {"diagram.waiting", "{count:record} {count?waits|wait} in producer {producer}"},
       {"diagram.redelivered", "{count:record} {count?is|are} redelivered to group {group}[ ({total} so far)]"},
       {"diagram.backlog",
-       "group {group} has {count:record} to process[, and this backlog grows by {growth}][, and this backlog "
+       "group {group} has {count:record} to process[, and this lag grows by {growth}][, and this lag "
        "shrinks by {decline}]"},
       {"diagram.in-all", "in the whole run, {problem}"},
       {"diagram.at-times", "at times, {state}"},
@@ -36,7 +36,7 @@ std::span<const Template> diagram_templates() {
       {"diagram.figure", "{label}[ ({client})]: {value}"},
       {"diagram.slow-record", "one of the slowest records waited"},
       {"diagram.episode", "another long wait starts at {from} and lasts {time}"},
-      {"diagram.peak", "the backlog of group {group} peaked at {count:record}"},
+      {"diagram.peak", "the lag of group {group} peaked at {count:record}"},
       {"diagram.rebalance.eager",
        "group {group} is in an eager rebalance, in which all members stop and rejoin, each in a poll()"},
       {"diagram.rebalance.incremental",
@@ -80,7 +80,7 @@ std::span<const Template> diagram_templates() {
       {"diagram.lane.topics", "{count} partitions"},
       {"diagram.fate.empty", "without records"},
       {"diagram.fate.isr", "ISR change in run"},
-      {"diagram.fate.backlog", "backlog at times"},
+      {"diagram.fate.backlog", "lag at times"},
       {"diagram.fate.consumer", "owner gets a fault"},
       {"diagram.fate.leader", "election in run"},
       {"diagram.fate.offline", "offline at times"},

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/present/files/figure_lines.hpp"
 #include "sim/record/recorder/flow/flow.hpp"
 #include "sim/record/result/result.hpp"
 
@@ -35,7 +36,7 @@ bool is_processed_late(const StartUpFigures& group) {
   return group.has_late_processing() && group.time_to_processed.max >= 1s;
 }
 
-std::string latency_figure(const Flow& flow, const LatencyFigures& latency, const StartUpFigures* group) {
+std::string latency_figure(const Flow& flow, const LatencyFigures& latency, const StartUpFigures* group, bool is_real) {
   bool has_never = false, has_arrival = false;
   Duration at_start_up{};
   for (const LatencyRow& row : flow.latency) {
@@ -47,39 +48,41 @@ std::string latency_figure(const Flow& flow, const LatencyFigures& latency, cons
   const std::string note = flow.note ? "; " + flow.note.text() : "";
   if (!has_arrival || latency.count == 0)
     return say(flow.is_group ? "picture.latency.no-arrival" : "picture.latency.no-acknowledgement") + note;
-  std::string text =
-      !has_never ? say("picture.latency.usual", {{"median", latency.p50}, {"max", latency.max}})
-                 : say(flow.is_group ? "picture.latency.missing" : "picture.latency.failing", {{"max", latency.max}});
+  const Figure median = flow.is_group ? Figure::median_end_to_end
+                        : is_real     ? Figure::median_request_latency
+                                      : Figure::median_latency;
+  const Figure max = flow.is_group ? Figure::max_end_to_end
+                     : is_real     ? Figure::max_request_latency
+                                   : Figure::max_latency;
+  std::string text = (has_never ? say(flow.is_group ? "picture.latency.missing" : "picture.latency.failing")
+                                : labelled_amount(median, latency.p50.count())) +
+                     "; " + labelled_amount(max, latency.max.count());
   if (group != nullptr && is_processed_late(*group))
-    text += say("picture.latency.processed", {{"max", group->time_to_processed.max}});
-  return text + (at_start_up > latency.max ? say("picture.after-start-up", {{"peak", at_start_up}}) : "") + note;
+    text += "; " + labelled_amount(Figure::max_time_to_processed, group->time_to_processed.max.count());
+  return text + (at_start_up > latency.max ? say("picture.after-start-up") : "") + note;
 }
 
-// The summary's peak is exact, but it has the records that will be processed again, and not those in the producer. The
-// rows are samples. The figure is the summary's unless the picture would contradict it.
+// The summary's peak is exact, and it has the records that will be processed again. The rows are samples without those
+// records. A remark says why the picture can differ from the figure.
 WaitingFigure waiting_figure(const Flow& flow, const StartUpFigures* group) {
   constexpr std::int64_t kFew = 20;  // records
-  std::int64_t drawn = 0, at_start_up = 0, gone = 0;
+  std::int64_t drawn = 0, at_start_up = 0, in_producer = 0;
   for (const WaitingRow& row : flow.waiting) {
     std::int64_t& peak = row.at > end_of_start_up(group) ? drawn : at_start_up;
-    peak = std::max(peak, row.records[WaitingRow::in_producer] + row.records[WaitingRow::in_log]);
-    gone = std::max(gone,
-                    row.records[WaitingRow::skipped] + row.records[WaitingRow::failed] + row.records[WaitingRow::lost]);
+    peak = std::max(peak, row.records[WaitingRow::in_log]);
+    in_producer = std::max(in_producer, row.records[WaitingRow::in_producer]);
   }
-  const std::int64_t backlog = group != nullptr ? group->max_backlog : drawn;
-  const bool has_repeats = std::any_of(flow.marks.begin(), flow.marks.end(), [](const FlowMark& mark) {
-    return std::string_view{mark.kind} == "redelivered";
-  });
-  const auto figure = [&](std::int64_t records, const char* id) {
-    const std::string text =
-        say(id, {{"records", records}, {"backlog", backlog}, {"waiting", gone > records / 20 ? "waiting" : ""}});
-    return WaitingFigure{records,
-                         at_start_up > records ? text + say("picture.after-start-up", {{"peak", at_start_up}}) : text};
-  };
-  if (drawn > backlog + std::max<std::int64_t>(2, backlog / 100)) return figure(drawn, "picture.waiting.with-producer");
-  if (has_repeats && backlog > drawn + std::max(kFew, drawn / 6)) return figure(drawn, "picture.waiting.with-repeats");
-  if (backlog > drawn + std::max(kFew, drawn / 2)) return figure(backlog, "picture.waiting.brief");
-  return figure(backlog, "picture.waiting.peak");
+  const std::string of_producer = say("picture.waiting.in-producer", {{"records", in_producer}});
+  if (!flow.is_group) return {in_producer, in_producer, of_producer};
+  if (group == nullptr) return {drawn, 0, say("picture.waiting.peak", {{"records", drawn}})};
+  const std::int64_t lag = group->max_backlog;
+  bool has_repeats = false;
+  for (const FlowMark& mark : flow.marks) has_repeats = has_repeats || mark.figure == Figure::redelivered;
+  std::string text = labelled_amount(Figure::peak_lag, lag);
+  if (at_start_up > lag) text += say("picture.after-start-up");
+  if (lag > drawn + std::max(kFew, drawn / (has_repeats ? 6 : 2)))
+    text += say(has_repeats ? "picture.waiting.with-repeats" : "picture.waiting.brief");
+  return {lag, in_producer, is_notable_in_producer(in_producer, lag) ? text + "; " + of_producer : text};
 }
 
 bool needs_dots(const Flow& flow) {

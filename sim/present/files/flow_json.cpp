@@ -4,10 +4,12 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/present/files/figure_lines.hpp"
 #include "sim/present/files/flow_figures.hpp"
 #include "sim/record/recorder/flow/flow.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/result.hpp"
+#include "sim/record/result/table/measurements.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
@@ -23,10 +25,11 @@ JsonText flow_seconds(Duration time) {
 
 JsonText flow_time(Instant at) { return at == kNever ? JsonText{"null"} : flow_seconds(at - kStart); }
 
-// The figures that the summary prints. Of several instances, the slowest one counts.
+// The figures that the summary prints. Of several instances, the highest value counts.
 void write_flow_figures(JsonWriter& json, const Flow& flow, const Result& result) {
   LatencyFigures latency;
   const StartUpFigures* group = flow.is_group ? find_figures(result.start_ups, flow.name) : nullptr;
+  const bool is_real = result.outside && find_figures(result.outside->applications, flow.name) != nullptr;
   const WaitingFigure waiting = waiting_figure(flow, group);
   if (flow.until != nullptr) {
     json.fields({{"until", flow.until},
@@ -41,20 +44,35 @@ void write_flow_figures(JsonWriter& json, const Flow& flow, const Result& result
   } else {
     json.field("consumed", flow.consumed);
     for (const auto& [name, figures] : result.produce_latency)
-      if (without_instance(name) == flow.name && figures.max >= latency.max) latency = figures;
+      if (without_instance(name) == flow.name && figures.count > 0) {
+        latency.count += figures.count;
+        latency.p50 = std::max(latency.p50, figures.p50);
+        latency.max = std::max(latency.max, figures.max);
+      }
   }
   json.fields({{"p50_s", latency.count > 0 ? flow_seconds(latency.p50) : JsonText{"null"}},
                {"max_s", latency.count > 0 ? flow_seconds(latency.max) : JsonText{"null"}}});
-  json.fields(
-      {{"latency_figure", flow.until != nullptr ? say("summary.not-measured") : latency_figure(flow, latency, group)},
-       {"waiting_figure", waiting.text},
-       {"max_waiting", waiting.records},
-       {"is_processed_late", group != nullptr && is_processed_late(*group)},
-       {"dots", needs_dots(flow)},
-       {"colour", colour_number(flow, *result.flows)}});
+  json.fields({{"latency_figure",
+                flow.until != nullptr ? say("summary.not-measured") : latency_figure(flow, latency, group, is_real)},
+               {"waiting_figure", waiting.text},
+               {"max_waiting", waiting.records},
+               {"max_in_producer", waiting.in_producer},
+               {"is_processed_late", group != nullptr && is_processed_late(*group)},
+               {"dots", needs_dots(flow)},
+               {"colour", colour_number(flow, *result.flows)}});
 }
 
-void write_flow(JsonWriter& json, const Flow& flow, const Result& result) {
+// A mark has the label of its figure only if it has the same count, for one client or for all.
+bool has_count_of_figure(const FlowMark& mark, std::span<const FigureValue> figures) {
+  std::int64_t total = 0;
+  for (const FigureValue& value : figures) {
+    if (value.figure == mark.figure && value.amount == mark.records) return true;
+    total += value.figure == mark.figure ? value.amount : 0;
+  }
+  return total > 0 && total == mark.records;
+}
+
+void write_flow(JsonWriter& json, const Flow& flow, const Result& result, std::span<const FigureValue> figures) {
   static constexpr const char* kReasons[] = {"no leader", "no committed offset", "the coordinator loads the offsets"};
   json.begin_object();
   json.fields({{"name", flow.name}, {"kind", flow.is_group ? "group" : "producer"}});
@@ -67,7 +85,10 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result) {
   });
   json.key("marks").list(flow.marks, [&](const FlowMark& mark) {
     json.begin_object();
-    json.fields({{"kind", mark.kind}, {"label", mark.label.text()}});
+    const bool is_figure = has_count_of_figure(mark, figures);
+    json.fields(
+        {{"kind", mark.kind}, {"label", is_figure ? labelled_amount(mark.figure, mark.records) : mark.label.text()}});
+    if (is_figure) json.fields({{"figure", row_of(mark.figure).name}, {"records", mark.records}});
     json.key("times").begin_array();
     for (std::size_t i = 0; i < mark.edges.size(); i += 2)
       json.row({flow_time(mark.edges[i]), flow_time(mark.edges[i + 1])});
@@ -98,9 +119,10 @@ std::string flow_json(const Result& result, std::size_t limit) {
   JsonWriter json{JsonWriter::Style::one_line};
   json.begin_object();
   json.fields({{"format", 1}, {"traffic_end_s", flow_time(result.flows->traffic_end)}});
+  const std::vector<FigureValue> figures = figure_values(result);
   std::size_t groups = 0, producers = 0;
   json.key("clients").list(result.flows->clients, [&](const Flow& flow) {
-    if ((flow.is_group ? groups : producers)++ < limit) write_flow(json, flow, result);
+    if ((flow.is_group ? groups : producers)++ < limit) write_flow(json, flow, result, figures);
   });
   json.end_object();
   return json.take();

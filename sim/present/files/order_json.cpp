@@ -5,6 +5,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/present/files/figure_lines.hpp"
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {
@@ -79,7 +80,9 @@ class OrderWriter {
 
   void write(const Result* result) {
     is_shared_ = result != nullptr && find_figures(result->share_groups, excerpt_.group) != nullptr;
-    std::vector<std::string> counts = total_texts();
+    const std::vector<FigureValue> totals = total_figures();
+    std::vector<std::string> counts;
+    for (const FigureValue& total : totals) counts.push_back(labelled_amount(total.figure, total.amount));
     const bool is_in_order = break_ == Break::none && totals_.reordered + late_at_group() == 0;
     const bool has_count = !is_in_order && totals_.reordered + late_at_group() > 0;
     const std::string headline = has_count     ? counts.front()
@@ -103,6 +106,9 @@ class OrderWriter {
                   {"late", say(by_key() ? "picture.order.late-in-key" : "picture.order.late-in-partition")},
                   {"sequences", sequence_names()},
                   {"needs_processed", needs_processed()}});
+    json_.key("figures").begin_object();
+    for (const FigureValue& total : totals) json_.field(row_of(total.figure).name, total.amount);
+    json_.end_object();
     std::vector<OrderCell> sent;
     for (std::size_t i = 0; i < choice_.records.size(); ++i) sent.push_back({i, i});
     json_.key("rows").begin_array();
@@ -132,29 +138,29 @@ class OrderWriter {
              !std::equal(delivered.begin(), delivered.end(), processed.begin(), processed.end(), is_same)));
   }
 
-  // The counts have the names of the summary's rows. The count of the step that the excerpt shows is the first one.
-  std::vector<std::string> total_texts() const {
-    std::vector<std::string> texts;
-    const auto add = [&](std::int64_t count, const char* id) {
-      if (count > 0) texts.push_back(say(id, {{"count", count}}));
+  // The count of the step that the excerpt shows is the first one.
+  std::vector<FigureValue> total_figures() const {
+    std::vector<FigureValue> totals;
+    const auto add = [&](std::int64_t count, Figure figure) {
+      if (count > 0) totals.push_back({.figure = figure, .amount = count});
     };
     const bool group_first = break_ == Break::delivered || break_ == Break::processed;
     for (const bool of_group : {group_first, !group_first}) {
       if (!of_group)
-        add(totals_.reordered, "picture.total.reordered");
+        add(totals_.reordered, Figure::reordered);
       else if (totals_.out_of_key_order > 0)
-        add(totals_.out_of_key_order, "picture.total.out-of-key-order");
+        add(totals_.out_of_key_order, Figure::out_of_key_order);
       else
-        add(totals_.processed_out_of_order, "picture.total.processed-out-of-order");
+        add(totals_.processed_out_of_order, Figure::processed_out_of_order);
     }
     if (excerpt_.group.empty() && totals_.reordered_by_key != totals_.reordered)
-      add(totals_.reordered_by_key, "picture.total.reordered-by-key");
-    if (late_at_group() == 0) add(totals_.split_keys, "picture.total.split-keys");
-    add(totals_.duplicated, "picture.total.duplicated");
-    add(totals_.lost, "picture.total.lost");
-    add(totals_.failed, "picture.total.failed");
-    add(totals_.redelivered, "picture.total.redelivered");
-    return texts;
+      add(totals_.reordered_by_key, Figure::reordered_by_key);
+    if (late_at_group() == 0) add(totals_.split_keys, Figure::split_keys);
+    add(totals_.duplicated, Figure::duplicated);
+    add(totals_.lost, Figure::lost);
+    add(totals_.failed, Figure::failed);
+    add(totals_.redelivered, Figure::redelivered);
+    return totals;
   }
 
   // The order can have a price: a group that keeps it can fall behind.
@@ -162,7 +168,8 @@ class OrderWriter {
     constexpr std::int64_t kFewRecords = 50;
     const StartUpFigures* figures = result == nullptr ? nullptr : find_figures(result->start_ups, excerpt_.group);
     if (figures == nullptr || figures->time_to_processed.max < 1s || figures->max_backlog < kFewRecords) return "";
-    return say("picture.order.cost", {{"time", figures->time_to_processed.max}, {"records", figures->max_backlog}});
+    return labelled_amount(Figure::max_time_to_processed, figures->time_to_processed.max.count()) + "; " +
+           labelled_amount(Figure::peak_lag, figures->max_backlog);
   }
 
   // Whether a late record and the one that has overtaken it are in two partitions.

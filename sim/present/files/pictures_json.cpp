@@ -5,6 +5,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/present/files/figure_lines.hpp"
 #include "sim/present/files/order_json.hpp"
 #include "sim/record/result/incident.hpp"
 #include "sim/record/result/outside_figures.hpp"
@@ -111,14 +112,13 @@ std::vector<std::string> other_costs(const PauseChart& chart, const Result* resu
   std::vector<std::string> costs;
   if (result == nullptr) return costs;
   if (const OutsideGroupFigures* real = result->outside ? find_figures(result->outside->groups, chart.group) : nullptr)
-    return {say("picture.pauses.rebalances", {{"count", (*real)["rebalances"]}})};
+    return {labelled_amount(Figure::rebalances_after_start_up, (*real)["rebalances"])};
   costs.push_back(
-      say("picture.pauses.rebalances", {{"count", find_figures(result->start_ups, chart.group)->rebalances}}));
+      labelled_amount(Figure::rebalances_after_start_up, find_figures(result->start_ups, chart.group)->rebalances));
   if (const Duration latency = find_figures(result->start_ups, chart.group)->latency.max; latency >= 1s)
-    costs.push_back(say("picture.pauses.latency", {{"time", latency}}));
+    costs.push_back(labelled_amount(Figure::max_end_to_end, latency.count()));
   const DeliveryFigures& delivery = *find_figures(result->delivery, chart.group);
-  if (delivery["redelivered"] > 0)
-    costs.push_back(say("picture.total.redelivered", {{"count", delivery["redelivered"]}}));
+  if (delivery["redelivered"] > 0) costs.push_back(labelled_amount(Figure::redelivered, delivery["redelivered"]));
   return costs;
 }
 

@@ -143,7 +143,7 @@ bool is_key_event(const StoryLine& line, const std::vector<std::size_t>& key) {
   return !line.minor;
 }
 
-// The rows that the summary has for the real groups.
+// The rows that the summary has for the real groups, also those that are not measured.
 void write_real_groups(JsonWriter& json, const Result& result) {
   json.key("real_groups").begin_array();
   for (const Measurement& row : measurements_of(result)) {
@@ -156,6 +156,21 @@ void write_real_groups(JsonWriter& json, const Result& result) {
                                                                  : grouped(value.number)},
                  {"bad", row.type->kind == RowKind::problem && value.number > 0}});
   }
+  json.end_array();
+}
+
+// A subset of `measurements` in result.json. A detail matters only if it is a harm, which compare_figures() reads.
+void write_page_measurements(JsonWriter& json, const Result& result) {
+  json.key("measurements").begin_array();
+  for (const FigureValue& value : figure_values(result))
+    if (const FigureRow& row = row_of(value.figure);
+        row.presence != RowPresence::detail || value.in_summary || row.harm != Harm::none)
+      json.record(
+          {{"name", row.id},
+           {"role", name(value.role)},
+           {"client", value.client},
+           {"value", JsonText{row.is_time() ? seconds_text(Duration{value.amount}) : std::to_string(value.amount)}},
+           {"in_summary", value.in_summary}});
   json.end_array();
 }
 
@@ -181,6 +196,7 @@ void write_run(JsonWriter& json, const Result& result) {
   json.key("shown").begin_array();
   for (const ShownValue& shown : result.shown) json.row({shown.label, shown.value});
   json.end_array();
+  write_page_measurements(json, result);
   if (!result.asked.empty()) write_asked(json, result);
   json.key("delivery").begin_object();
   for (const auto& [group, figures] : result.delivery) {

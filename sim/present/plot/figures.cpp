@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/present/files/figure_lines.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 
 namespace kafkasim::sim {
@@ -62,6 +63,8 @@ std::vector<std::string> wrapped_items(const std::vector<std::string>& items, do
       if (blank == 0 || text_width(item.substr(0, blank)) < width * 0.7)
         blank = item.rfind(' ', elide_end(item, width).size() - 2);
       if (blank == 0 || blank == std::string::npos) break;
+      // A figure stays with its label.
+      if (const std::size_t end = item.rfind("; ", blank); end != std::string::npos) blank = end + 1;
       // A number stays with its unit.
       if (const std::size_t before = item.rfind(' ', blank - 1);
           item[blank - 1] >= '0' && item[blank - 1] <= '9' && before != std::string::npos && before > 0)
@@ -83,15 +86,17 @@ std::string figure_of(const PlotRow& row, const DataLine& line, const RunData& r
   if (line.flow != nullptr || !line.high.empty() || row.by_partition || row.shape == Shape::offset) return line.figure;
   const bool has_quantities = LineVariety{row}.quantities;
   const double start_up = omitted_start_up(row, line, run);
+  if (row.shape == Shape::level && line.value != nullptr)
+    return labelled_amount(line.value->figure, line.value->amount) +
+           (start_up > 0 && highest(line.points) > static_cast<double>(line.value->amount) ? " after start-up" : "");
   if (row.shape == Shape::level)
-    return (line.secondary || has_quantities ? line.quantity.substr(0, line.quantity.find(" (")) + " " : "") +
-           maximum_figure(line.points, start_up, "");
+    return (line.secondary || has_quantities ? line.quantity + ": " : "") + maximum_figure(line.points, start_up, "");
   if (line.secondary) return "";
   if (row.shape == Shape::metric && (!has_quantities || row.lines.size() <= kMaxMetricFigures))
     return (has_quantities ? line.quantity + ": " : "") + metric_figure(row, line.points);
   if (row.shape == Shape::total)
-    return value_text(line.points.back().y, "") +
-           (has_quantities || !row.title.empty() || has_columns ? " " + line.quantity : "");
+    return (has_quantities || has_columns ? line.quantity + ": " : "") +
+           value_text(line.value != nullptr ? static_cast<double>(line.value->amount) : line.points.back().y, "");
   return row.shape == Shape::latency ? maximum_figure(line.points, start_up, "s") : "";
 }
 

@@ -1,4 +1,4 @@
-// Words the figures above a panel, such as "max 1,200".
+// Words the figures above a panel, such as "lag, peak: 1,200".
 #pragma once
 
 #include <string>

@@ -1,6 +1,7 @@
 #include "sim/present/plot/grid.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <map>
 #include <set>
@@ -162,8 +163,9 @@ class PlotGrid {
     for (PlotRow& row : rows_) {
       leave_out(kMaxClients, limit_clients(row, kMaxClients), is_progress(row) ? "the lowest " : "the highest ",
                 row.by_partition ? "partitions" : "clients", row.by_partition ? nullptr : "--client", chart_);
-      if (overlay_ || LineVariety{row}.clients)
-        std::erase_if(row.lines, [](const DataLine& line) { return line.secondary; });
+      if (!overlay_ && !LineVariety{row}.clients) continue;
+      std::erase_if(row.lines, [](const DataLine& line) { return line.secondary; });
+      keep_own_waiting_records(row, options);
     }
   }
 
@@ -225,7 +227,9 @@ class PlotGrid {
       top.caption = title_of(row) + peaks_remark(row);
       top.legend = std::move(legend);
       if (cells_.size() == 1 && top.notes.size() == 1 && 1.2 * text_width(top.caption + top.notes[0]) < width_)
-        top.caption += ": " + std::exchange(top.notes, {}).front();
+        top.caption += row.shape != Shape::total && row.shape != Shape::metric
+                           ? " (" + std::exchange(top.notes, {}).front() + ")"
+                           : ": " + std::exchange(top.notes, {}).front();
     }
   }
 
@@ -315,12 +319,14 @@ class PlotGrid {
         draw_waiting_areas(*line.flow, scale(), panel, row_legend);
       if (row.shape == Shape::send_time && line.flow != nullptr && lines.size() == 1)
         label_slow_partitions(*line.flow, scale(), panel);
-      if (line.quantity == "committed lag")
+      if (row.has_lag_gaps && !line.secondary)
         for (const FlowData& flow : runs_[line.run].flows)
           if (flow.name == line.client) label_lag_gaps(flow, lines.size() == 1, scale(), panel);
       if (!line.secondary) shade_start_up(omitted_start_up(row, line, runs_[line.run]), panel);
-      if (const std::string figure = figure_of(row, line, runs_[line.run], cells_.size() > 1); !figure.empty())
+      if (const std::string figure = figure_of(row, line, runs_[line.run], cells_.size() > 1); !figure.empty()) {
         figures.push_back((owner.empty() ? "" : owner + ": ") + figure);
+        if (line.value != nullptr) panel.stated.push_back(*line.value);
+      }
     }
     add_traffic_end(row, cell, panel);
     if (row.threshold > 0 && row.threshold < y.high) {
@@ -342,11 +348,13 @@ class PlotGrid {
     const LineVariety variety{row};
     if (row.shape == Shape::send_time && (overlay_ || variety.clients)) return row.title + " (slowest record)";
     if (!row.title.empty()) return row.title;
+    if (variety.quantities) return "Records";
+    std::string title = row.lines.front().quantity;
     // This line rises before the fault that loses the records.
     for (const DataLine& line : row.lines)
-      if (!variety.quantities && line.quantity == "lost" && highest(line.points) > 0)
-        return "Records lost, by acknowledgement time";
-    return variety.quantities ? "Records" : "Records " + row.lines.front().quantity;
+      if (title == row_of(Figure::lost).label && highest(line.points) > 0) title += " (by acknowledgement time)";
+    title[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(title[0])));
+    return title;
   }
 
   void shade_start_up(double end, Panel& panel) {
@@ -377,7 +385,7 @@ bool can_overlay(const std::vector<PlotRow>& rows, std::size_t runs) {
   for (const PlotRow& row : rows) {
     if (const LineVariety variety{row}; variety.clients || variety.quantities) return false;
     if (is_flow_row(row) && runs <= kMaxColumns) return false;  // a column has space for the details
-    // The backlog shows what happens while the lag is undefined, and only a panel of its own has space for it.
+    // The lag shows what happens while the committed lag is undefined, and only a panel of its own has space for it.
     if (row.shape == Shape::level && std::any_of(row.lines.begin(), row.lines.end(), has_long_gap)) return false;
     for (const DataLine& a : row.lines)
       for (const DataLine& b : row.lines)
@@ -391,7 +399,10 @@ Chart grid_chart(std::vector<PlotRow> rows, const std::vector<RunData>& runs, co
                  ProblemPanel problem) {
   const bool has_seeds = has_several_seeds(runs);
   std::vector<RunData> columns;
-  if (has_seeds) columns = combine_seeds(runs, rows);
+  if (has_seeds) {
+    for (PlotRow& row : rows) keep_own_waiting_records(row, options);
+    columns = combine_seeds(runs, rows);
+  }
   if (runs.size() == 1) columns = split_by_client(rows, runs.front());
   if (problem == ProblemPanel::pauses && columns.empty()) columns = runs;
   for (RunData& column : columns) column.has_pause_panel = problem == ProblemPanel::pauses;

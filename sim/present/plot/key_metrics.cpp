@@ -8,6 +8,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/present/files/figure_lines.hpp"
 #include "sim/present/plot/axis.hpp"
 #include "sim/present/plot/slide.hpp"
 
@@ -54,76 +55,42 @@ std::vector<std::string> expectation_lines(const RunData& run) {
   return lines;
 }
 
-// A metric of the summary: the sum or the maximum of a field over the members of an object in result.json.
-struct SummaryMetric {
-  const char *label, *unit, *section, *subsection, *field;
-  bool sum;
-  int colour = Hue::neutral;
-  double factor = 1;
-  const char* after_start_up = nullptr;  // the field of that section that replaces it
-};
-
-constexpr SummaryMetric kSummaryMetrics[] = {
-    {"lost", "records", "records", nullptr, "lost", true, Hue::lost},
-    {"failed", "records", "records", nullptr, "failed", true, Hue::failed},
-    {"duplicated", "records", "records", nullptr, "duplicated", true, Hue::repeated},
-    {"duplicate output", "records", "effects", nullptr, "twice", true, Hue::repeated},
-    {"missing output", "records", "effects", nullptr, "missing", true, Hue::lost},
-    {"skipped", "records", "delivery", nullptr, "skipped", true, Hue::lost},
-    {"redelivered", "records", "delivery", nullptr, "redelivered", true, Hue::repeated},
-    {"longest write outage", "s", "partitions", nullptr, "unavailable_s", false, Hue::write_outage},
-    {"reordered", "records", "records", nullptr, "reordered", true, Hue::reordered},
-    {"produce latency p99", "s", "latency", "produce", "p99_ms", false, Hue::latency, 1e-3},
-    {"median produce latency", "s", "latency", "produce", "p50_ms", false, Hue::latency, 1e-3},
-    {"end-to-end latency p99", "s", "latency", "end_to_end", "p99_ms", false, Hue::latency, 1e-3, "p99_ms"},
-    {"max committed lag", "records", "lag", nullptr, "max", false, Hue::in_log, 1, "max_lag"},
-    {"acknowledged", "records", "records", nullptr, "acked", true},
-    {"delivered", "records", "delivery", nullptr, "delivered", true},
-};
-
-double summary_value(SummaryMetric metric, const JsonValue& result, bool with_start_up) {
-  // Older results have only the latency of all deliveries.
-  if (metric.subsection != nullptr && std::string_view{metric.subsection} == "end_to_end" &&
-      result["latency"]["first_delivery"]) {
-    metric.subsection = "first_delivery";
-    metric.after_start_up = "first_delivery_p99_ms";
-  }
-  const JsonValue section =
-      metric.subsection == nullptr ? result[metric.section] : result[metric.section][metric.subsection];
-  if (std::string_view{metric.section} == "records") return number_of(section["total"][metric.field]);
-  double value = kNoValue;
-  for (const std::string& member : section.keys()) {
-    const JsonValue after = result["after_start_up"][member];
-    const bool is_whole = with_start_up || metric.after_start_up == nullptr || !after;
-    const double part =
-        number_of(is_whole ? section[member][metric.field] : after[metric.after_start_up]) * metric.factor;
-    value = metric.sum ? std::fmax(value, 0) + std::fmax(part, 0) : std::fmax(value, part);
-  }
-  return value;
+// Returns the figure that an expression such as "max(lag(billing))" measures, or null. A metric can have one figure for
+// producers and another for groups, and `figures` tells the clients apart.
+const FigureRow* measured_figure(const std::string& expression, std::span<const FigureValue> figures) {
+  const std::string call = expression.substr(expression.starts_with("max(") ? 4 : 0);
+  if (std::count(call.begin(), call.end(), '(') != 1) return nullptr;
+  const std::size_t open = call.find('(');
+  const std::string metric = call.substr(0, open),
+                    client = call.substr(open + 1, call.find_first_of(",)", open) - open - 1);
+  for (const FigureRow& row : figure_rows())
+    if (row.source.name == metric && !row.source.word.empty() &&
+        call.ends_with(" " + std::string{row.source.word} + ")"))
+      return &row;
+  for (const FigureValue& value : figures)
+    if (value.client == client) return figure_of_metric(metric, value.role);
+  const FigureRow* row = figure_of_metric(metric, ClientRole::producer);
+  return row == figure_of_metric(metric, ClientRole::group) ? row : nullptr;
 }
 
-constexpr std::pair<const char*, int> kMetricColours[] = {{"lost(", Hue::lost},
-                                                          {"skipped(", Hue::lost},
-                                                          {"given_up(", Hue::lost},
-                                                          {"lost_unacked(", Hue::lost},
-                                                          {"overcounted(", Hue::repeated},
-                                                          {"out_of_order(", Hue::reordered},
-                                                          {"processed_out_of_order(", Hue::reordered},
-                                                          {"failed(", Hue::failed},
-                                                          {"duplicated(", Hue::repeated},
-                                                          {"redelivered(", Hue::repeated},
-                                                          {"reordered(", Hue::reordered},
-                                                          {"latency(", Hue::latency},
-                                                          {"end_to_end(", Hue::latency},
-                                                          {"first_delivery(", Hue::latency},
-                                                          {"time_to_processed(", Hue::latency},
-                                                          {"blocked(", Hue::in_producer},
-                                                          {"unavailable(", Hue::write_outage},
-                                                          {"lag(", Hue::in_log},
-                                                          {"backlog(", Hue::in_log},
-                                                          {"out_of_key_order(", Hue::reordered},
-                                                          {"partition_pause(", Hue::pause},
-                                                          {"rebalance_pause(", Hue::pause}};
+ComparedMetric summary_metric(const FigureLine& line) {
+  const bool is_time = row_of(line.figure).is_time();
+  ComparedMetric metric{line.label, is_time ? "s" : "",         {},         false, line.differs,
+                        "",         figure_colour(line.figure), line.figure};
+  for (const std::int64_t amount : line.amounts)
+    metric.values.push_back(amount == FigureLine::kNotMeasured ? kNoValue
+                                                               : static_cast<double>(amount) / (is_time ? 1e9 : 1));
+  return metric;
+}
+
+// Leaves out a metric that is 0 in all runs, and a figure that a line of `show` has already.
+void add_distinct(ComparedMetric metric, std::vector<ComparedMetric>& metrics) {
+  for (const double value : metric.values)
+    if (value < 0) return;
+  for (const ComparedMetric& other : metrics)
+    if (!metric.shown && other.shown && other.values == metric.values) return;
+  if (highest_number(metric.values) > 0) metrics.push_back(std::move(metric));
+}
 
 // "latency(checkout, p99)" becomes "latency(, p99)".
 std::string without_client(std::string expression) {
@@ -133,22 +100,40 @@ std::string without_client(std::string expression) {
 
 }  // namespace
 
-int metric_colour(const std::string& expression, const JsonValue& result) {
-  const std::string call = expression.substr(expression.starts_with("max(") ? 4 : 0);
-  if (std::count(call.begin(), call.end(), '(') != 1) return Hue::neutral;
-  for (const auto& [name, colour] : kMetricColours)
-    if (call.starts_with(name)) return colour;
-  if (!call.starts_with("gap(") && !call.starts_with("partition_gap(")) return Hue::neutral;
-  const std::size_t begin = call.find('(') + 1;
-  const std::string client = call.substr(begin, call.find_first_of(",)", begin) - begin);
-  return result["delivery"][client] ? Hue::in_log : result["records"][client] ? Hue::write_outage : Hue::neutral;
+int figure_colour(Figure figure) {
+  const FigureRow& row = row_of(figure);
+  if (!row.why) return Hue::neutral;
+  if (row.section == TableSection::latency) return Hue::latency;
+  if (row.section == TableSection::lag) return Hue::in_log;
+  if (row.harm == Harm::risk && row.section == TableSection::durability) return Hue::at_risk;
+  using enum SymptomKind;
+  if (row.why == failed || row.why == uncertain) return Hue::failed;
+  if (row.why == reordered || row.why == split) return Hue::reordered;
+  if (row.why == pause) return Hue::pause;
+  if (row.harm == Harm::wait) return row.has_role(ClientRole::group) ? Hue::in_log : Hue::write_outage;
+  return row.why == duplicated || row.harm == Harm::repeated_work ? Hue::repeated : Hue::lost;
+}
+
+int metric_colour(const std::string& expression) {
+  const FigureRow* row = measured_figure(expression, {});
+  return row == nullptr ? Hue::neutral : figure_colour(row->figure);
+}
+
+void state_metric(const ComparedMetric& metric, Panel& panel) {
+  constexpr double kLargestCount = 1e15;
+  for (const double value : metric.values)
+    if (value > 0 && value < kLargestCount)
+      panel.stated.push_back({.figure = metric.figure, .amount = std::llround(value)});
 }
 
 ComparedMetric shown_metric(const std::vector<RunData>& runs, const std::string& label) {
   const JsonValue line = runs.front().result["shown_values"][label];
   ComparedMetric metric{label, line["unit"].string(), {}, true};
   metric.expression = line["expression"].string();
-  metric.colour = metric_colour(metric.expression, runs.front().result);
+  if (const FigureRow* row = measured_figure(metric.expression, runs.front().figures)) {
+    metric.figure = row->figure;
+    metric.colour = figure_colour(row->figure);
+  }
   for (const RunData& run : runs) metric.values.push_back(number_of(run.result["shown_values"][label]["value"]));
   return metric;
 }
@@ -226,40 +211,19 @@ std::vector<std::vector<std::string>> measured_lines(const std::vector<RunData>&
 
 std::vector<ComparedMetric> compared_metrics(const std::vector<RunData>& runs) {
   std::vector<ComparedMetric> metrics;
-  for (const std::string& label : runs.front().result["shown_values"].keys())
-    metrics.push_back(shown_metric(runs, label));
-  // The produce latency comes last, unless the scenario's lines ask about it.
-  const std::vector<std::string> lines = expressions_of(runs.front());
-  std::vector<SummaryMetric> summary{std::begin(kSummaryMetrics), std::end(kSummaryMetrics)};
-  const auto is_latency = [](const SummaryMetric& metric) {
-    return metric.subsection != nullptr && std::string_view{metric.subsection} == "produce";
-  };
-  if (std::none_of(lines.begin(), lines.end(), [](const std::string& line) { return line.starts_with("latency("); }))
-    stable_order(summary, [&](const auto& a, const auto& b) { return !is_latency(a) && is_latency(b); });
-  for (const SummaryMetric& metric : summary) {
-    metrics.push_back({metric.label, metric.unit, {}});
-    metrics.back().colour = metric.colour;
-    for (const RunData& run : runs) {
-      const double value = metrics.back().values.emplace_back(summary_value(metric, run.result, false));
-      if (std::abs(value - summary_value(metric, run.result, true)) > 0)
-        metrics.back().label = std::string{metric.label} + " after start-up";
-    }
+  for (const std::string& label : runs.front().result["shown_values"].keys()) {
+    ComparedMetric metric = shown_metric(runs, label);
+    for (const double value : metric.values) metric.differs = metric.differs || value < highest_number(metric.values);
+    add_distinct(std::move(metric), metrics);
   }
-  std::vector<ComparedMetric> distinct;
-  for (ComparedMetric& metric : metrics) {
-    double low = kNoValue, high = kNoValue;
-    for (const double value : metric.values) {
-      low = std::fmin(low, value);
-      high = std::fmax(high, value);
-    }
-    metric.differs = high - low > (metric.shown ? 0 : high / 20);
-    const bool repeated = std::any_of(distinct.begin(), distinct.end(), [&](const ComparedMetric& other) {
-      return !metric.shown && other.shown && other.values == metric.values;
-    });
-    if (high > 0 && low >= 0 && !repeated) distinct.push_back(std::move(metric));
-  }
-  stable_order(distinct, [](const ComparedMetric& a, const ComparedMetric& b) { return a.differs && !b.differs; });
-  return distinct;
+  std::vector<std::vector<FigureValue>> figures;
+  for (const RunData& run : runs) figures.push_back(run.figures);
+  const std::vector<FigureLine> lines = figure_lines(figures, 1);
+  for (const std::size_t line : differing_lines(lines)) add_distinct(summary_metric(lines[line]), metrics);
+  for (const FigureLine& line : lines)
+    if (!line.differs) add_distinct(summary_metric(line), metrics);
+  stable_order(metrics, [](const ComparedMetric& a, const ComparedMetric& b) { return a.differs && !b.differs; });
+  return metrics;
 }
 
 }  // namespace kafkasim::sim

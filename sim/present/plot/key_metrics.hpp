@@ -24,11 +24,15 @@ struct ComparedMetric {
   bool differs = false;        // between the runs
   std::string expression{};    // of a line of `show`
   int colour = Hue::neutral;
+  Figure figure = Figure::none;  // that it measures
 };
 
-/// Returns the colour of what an expression such as "max(lag(billing))" measures, or Hue::neutral. With any other
-/// colour, a higher value is worse. `result` tells producers from groups.
-int metric_colour(const std::string& expression, const JsonValue& result = {});
+/// Returns the colour of a figure's kind of harm, or Hue::neutral. With any other colour, a higher value is worse.
+int figure_colour(Figure figure);
+/// Returns the colour of what an expression such as "max(lag(billing))" measures.
+int metric_colour(const std::string& expression);
+/// Adds the metric's values to Panel::stated.
+void state_metric(const ComparedMetric& metric, Panel& panel);
 /// Returns the numbers of a line of `show`.
 ComparedMetric shown_metric(const std::vector<RunData>& runs, const std::string& label);
 /// Returns the highest number, and at least 0.
@@ -41,8 +45,8 @@ std::vector<RunData> worst_runs(const std::vector<RunData>& runs, const std::vec
 /// Returns the indices of the first `limit` metrics, except that a worse client replaces a better one of its metric.
 std::vector<std::size_t> drawn_metrics(const std::vector<ComparedMetric>& metrics, std::size_t limit);
 
-/// Returns the numbers of `show` and the main metrics of the summary, without those that are 0 in all runs. Those that
-/// differ come first.
+/// Returns the numbers of `show` and the figures of the summary, without those that are 0 in all runs. Those that
+/// differ come first. For a figure, compare_figures() decides that.
 std::vector<ComparedMetric> compared_metrics(const std::vector<RunData>& runs);
 
 }  // namespace kafkasim::sim

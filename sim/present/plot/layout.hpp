@@ -10,6 +10,7 @@
 #include "sim/present/plot/axis.hpp"
 #include "sim/present/plot/marks.hpp"
 #include "sim/present/plot/palette.hpp"
+#include "sim/run/figures/figure.hpp"
 
 namespace kafkasim::sim {
 
@@ -100,6 +101,7 @@ struct Panel {
   std::vector<Curve> guides{};       // lines that are no data, behind the curves
   std::vector<Area> areas{};
   std::vector<Arrow> arrows{};
+  std::vector<FigureValue> stated{};  // the figures whose amounts its texts give
   // These members apply to a whole row of the grid, and are read from its first panel.
   std::string x_label{}, y_label{};   // `x_label` is for a row with its own `x`
   std::string caption{};              // a bold line across all columns

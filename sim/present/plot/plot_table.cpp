@@ -7,39 +7,42 @@
 #include <utility>
 
 #include "core/base/stable_order.hpp"
+#include "sim/present/files/figure_lines.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// The columns "CLIENT ENDING" of a series.
+// The columns "CLIENT ENDING" of a series. A line has the label and the colour of its figure, unless it has its own.
 struct SeriesColumns {
-  const char* name;
+  Figure figure;
   Csv RunData::*series;
   const char* ending;
   int colour = 0;
+  const char* name = nullptr;
 };
 
-constexpr SeriesColumns kLag{"committed lag", &RunData::lag, "", Palette::dark_grey};
-constexpr SeriesColumns kBacklog{"unprocessed records", &RunData::backlog, "", Hue::in_log};
-constexpr SeriesColumns kAcknowledged{"acknowledged", &RunData::records, " acked", Hue::recovery};
-constexpr SeriesColumns kLost{"lost", &RunData::records, " lost", Hue::lost};
-constexpr SeriesColumns kLostCopies{"lost in a queue", &RunData::records, " lost_copies", Hue::lost};
-constexpr SeriesColumns kFailed{"failed", &RunData::records, " failed", Hue::failed};
-constexpr SeriesColumns kDuplicated{"duplicated", &RunData::records, " duplicated", Hue::repeated};
-constexpr SeriesColumns kReordered{"reordered", &RunData::records, " reordered", Hue::reordered};
-constexpr SeriesColumns kAtRisk{"at risk (peak)", &RunData::records, " at_risk", Hue::at_risk};
-constexpr SeriesColumns kRemoved{"removed by cleanup", &RunData::records, " removed"};
-constexpr SeriesColumns kProcessed{"processed", &RunData::records, " processed", Hue::recovery};
-constexpr SeriesColumns kRedelivered{"redelivered", &RunData::records, " redelivered", Hue::repeated};
-constexpr SeriesColumns kRefetched{"fetched again", &RunData::records, " refetched", Palette::grey};
-constexpr SeriesColumns kProcessedAgain{"processed again", &RunData::records, " processed_again", Hue::repeated};
-constexpr SeriesColumns kSkipped{"skipped", &RunData::records, " skipped", Hue::not_delivered};
-constexpr SeriesColumns kUnprocessed{"never processed", &RunData::records, " never_processed", Palette::light_red};
-constexpr SeriesColumns kOutOfOrder{"out of order", &RunData::records, " processed_out_of_order", Hue::reordered};
-constexpr SeriesColumns kTwice{"with duplicate output", &RunData::records, " effects_twice", Hue::repeated};
-constexpr SeriesColumns kMissing{"without output", &RunData::records, " effects_missing", Hue::lost};
+constexpr SeriesColumns kLag{Figure::peak_committed_lag, &RunData::lag, "", Palette::dark_grey, "committed lag"};
+constexpr SeriesColumns kBacklog{Figure::peak_lag, &RunData::backlog, "", 0, "lag"};
+constexpr SeriesColumns kAcknowledged{Figure::acked, &RunData::records, " acked", Hue::recovery};
+constexpr SeriesColumns kLost{Figure::lost, &RunData::records, " lost"};
+constexpr SeriesColumns kLostCopies{Figure::none, &RunData::records, " lost_copies", Hue::lost, "lost in a queue"};
+constexpr SeriesColumns kFailed{Figure::failed, &RunData::records, " failed"};
+constexpr SeriesColumns kDuplicated{Figure::duplicated, &RunData::records, " duplicated"};
+constexpr SeriesColumns kReordered{Figure::reordered, &RunData::records, " reordered"};
+constexpr SeriesColumns kAtRisk{Figure::at_risk, &RunData::records, " at_risk"};
+constexpr SeriesColumns kRemoved{Figure::none, &RunData::records, " removed", 0, "removed by cleanup"};
+constexpr SeriesColumns kProcessed{Figure::processed, &RunData::records, " processed", Hue::recovery};
+constexpr SeriesColumns kRedelivered{Figure::redelivered, &RunData::records, " redelivered"};
+constexpr SeriesColumns kRefetched{Figure::refetched, &RunData::records, " refetched", Palette::grey};
+constexpr SeriesColumns kProcessedAgain{Figure::processed_again, &RunData::records, " processed_again"};
+constexpr SeriesColumns kSkipped{Figure::skipped, &RunData::records, " skipped", Hue::not_delivered};
+constexpr SeriesColumns kUnprocessed{Figure::never_processed, &RunData::records, " never_processed",
+                                     Palette::light_red};
+constexpr SeriesColumns kOutOfOrder{Figure::processed_out_of_order, &RunData::records, " processed_out_of_order"};
+constexpr SeriesColumns kTwice{Figure::twice, &RunData::records, " effects_twice"};
+constexpr SeriesColumns kMissing{Figure::missing, &RunData::records, " effects_missing"};
 
 enum class ColumnUse : std::uint8_t { always, if_any, secondary };  // `if_any`: unless it is 0 in all runs
 
@@ -55,23 +58,23 @@ const std::vector<PlotDefinition>& plot_table() {
   constexpr ColumnUse always = ColumnUse::always, if_any = ColumnUse::if_any, secondary = ColumnUse::secondary;
   static const std::vector<PlotDefinition> table{
       {"lag", "Committed lag", Shape::level, {{kLag, always}, {kBacklog, secondary}}},
-      {"backlog", "Unprocessed records in the log", Shape::level, {{kBacklog, always}}},
+      {"backlog", "Lag", Shape::level, {{kBacklog, always}}},
       {"end-to-end",
        "End-to-end latency by delivery time",
        Shape::latency,
-       {{{"max end-to-end latency", &RunData::end_to_end, " max_ms", Palette::light_indigo}, always},
-        {{"median", &RunData::end_to_end, " p50_ms", Hue::latency}, secondary}}},
+       {{{Figure::none, &RunData::end_to_end, " max_ms", Palette::light_indigo, "max end-to-end latency"}, always},
+        {{Figure::none, &RunData::end_to_end, " p50_ms", Hue::latency, "median"}, secondary}}},
       {"latency",
        "Produce latency by acknowledgement time",
        Shape::latency,
-       {{{"max produce latency", &RunData::latency, " max_ms", Palette::light_indigo}, always},
-        {{"median", &RunData::latency, " p50_ms", Hue::latency}, secondary}}},
+       {{{Figure::none, &RunData::latency, " max_ms", Palette::light_indigo, "max produce latency"}, always},
+        {{Figure::none, &RunData::latency, " p50_ms", Hue::latency, "median"}, secondary}}},
       {"throughput",
        "Throughput",
        Shape::rate,
-       {{{"sent", &RunData::throughput, " sent", Palette::grey}, secondary},
-        {{"acknowledged", &RunData::throughput, " acked", Hue::recovery}, always},
-        {{"delivered", &RunData::throughput, " delivered"}, always}}},
+       {{{Figure::none, &RunData::throughput, " sent", Palette::grey, "sent"}, secondary},
+        {{Figure::none, &RunData::throughput, " acked", Hue::recovery, "acknowledged"}, always},
+        {{Figure::none, &RunData::throughput, " delivered", 0, "delivered"}, always}}},
       {kProblemsPlot,
        "",
        Shape::total,
@@ -99,7 +102,7 @@ const std::vector<PlotDefinition>& plot_table() {
         {kProcessedAgain, if_any},
         {kRefetched, if_any}}},
       {kRealProblemsPlot, "", Shape::total, {{kSkipped, if_any}, {kUnprocessed, if_any}, {kProcessedAgain, if_any}}},
-      {"effects", "Input records", Shape::total, {{kTwice, always}, {kMissing, always}}},
+      {"effects", "", Shape::total, {{kTwice, always}, {kMissing, always}}},
       {"acknowledged", "", Shape::total, {{kAcknowledged, always}}},
       {"lost", "", Shape::total, {{kLost, always}, {kLostCopies, if_any}}},
       {"failed", "", Shape::total, {{kFailed, always}}},
@@ -138,21 +141,32 @@ std::vector<DataLine> lines_of(const SeriesColumns& quantity, Shape shape, const
       if (shape == Shape::latency)
         for (Curve::Point& point : points) point.y /= 1000;
       const std::string client = without_instance(name);
-      if (!lines.empty() && lines.back().run == r && lines.back().client == client)
+      if (!lines.empty() && lines.back().run == r && lines.back().client == client) {
         add_instance(points, shape, lines.back().points);
-      else
-        lines.push_back({r, client, quantity.name, std::move(points), quantity.colour});
+        continue;
+      }
+      // The column of a real group has the same name for another figure.
+      const bool is_real = quantity.figure == Figure::never_processed &&
+                           value_with_id(runs[r].figures, id_of(Figure::unprocessed), client) != nullptr;
+      const Figure figure = is_real ? Figure::unprocessed : quantity.figure;
+      lines.push_back(
+          {.run = r,
+           .client = client,
+           .quantity = std::string{quantity.name != nullptr ? quantity.name : row_of(figure).label},
+           .points = std::move(points),
+           .colour = quantity.colour != 0 || figure == Figure::none ? quantity.colour : figure_colour(figure),
+           .value = figure_of_line(runs[r], figure, client, options)});
     }
   return lines;
 }
 
-// Kafka's tools show no lag for a group that never commits, and a queue has none. Its backlog takes the place.
+// A group that never commits has no committed lag, and neither has a queue. The lag takes its place.
 void replace_missing_lag(PlotRow& row) {
   std::set<std::pair<std::size_t, std::string>> with_lag;
   for (const DataLine& line : row.lines)
     if (!line.secondary) with_lag.emplace(line.run, line.client);
   for (DataLine& line : row.lines) line.secondary = line.secondary && with_lag.contains({line.run, line.client});
-  if (with_lag.empty()) row.title = "Unprocessed records";
+  if (with_lag.empty()) row.title = "Lag";
 }
 
 // With several quantities and clients, most combinations are 0 in every run and say nothing.
@@ -181,15 +195,13 @@ double lag_threshold(const RunData& run) {
   return 0;
 }
 
-bool has_row_at_risk(const RunData& run) {
-  const JsonValue total = run.result["records"]["total"];
-  const auto hits_broker = [](const Mark& mark) {
-    return mark.fault && !mark.hosts.empty() && mark.hosts.front().starts_with("broker ");
-  };
-  return number_of(total["lost"]) == 0 && std::any_of(run.marks.begin(), run.marks.end(), hits_broker);
+// The summary has the records at risk if a broker fails and nothing is lost.
+bool has_row_at_risk(const RunData& run, const std::string& producer) {
+  const FigureValue* value = value_with_id(run.figures, id_of(Figure::at_risk), producer);
+  return value != nullptr && value->in_summary;
 }
 
-PlotRow row_of(const PlotDefinition& definition, const std::vector<RunData>& runs, const SlideOptions& options) {
+PlotRow plot_row(const PlotDefinition& definition, const std::vector<RunData>& runs, const SlideOptions& options) {
   PlotRow row{definition.title, definition.shape};
   row.has_start_up = definition.plot == "end-to-end" || definition.shape == Shape::level;
   for (const auto& [quantity, use] : definition.quantities) {
@@ -197,6 +209,7 @@ PlotRow row_of(const PlotDefinition& definition, const std::vector<RunData>& run
     const auto is_zero = [](const DataLine& line) { return highest(line.points) == 0; };
     if (use == ColumnUse::if_any && std::all_of(lines.begin(), lines.end(), is_zero)) continue;
     for (DataLine& line : lines) {
+      if (quantity.figure == Figure::at_risk && !has_row_at_risk(runs[line.run], line.client)) continue;
       line.secondary = use == ColumnUse::secondary;
       row.lines.push_back(std::move(line));
     }
@@ -204,12 +217,9 @@ PlotRow row_of(const PlotDefinition& definition, const std::vector<RunData>& run
   std::erase_if(row.lines, [](const DataLine& line) { return !has_value(line.points); });
   if (definition.plot == "lag") {
     replace_missing_lag(row);
+    row.has_lag_gaps = true;
     row.threshold = lag_threshold(runs.front());
   }
-  // As in the summary, records at risk matter if a broker fails and nothing is lost.
-  std::erase_if(row.lines, [&](const DataLine& line) {
-    return line.quantity == kAtRisk.name && !has_row_at_risk(runs[line.run]);
-  });
   if (row.shape == Shape::total) drop_zero_lines(row.lines);
   return row;
 }
@@ -351,6 +361,12 @@ std::vector<PlotRow> metric_rows(const std::vector<RunData>& runs, const SlideOp
 
 }  // namespace
 
+const FigureValue* figure_of_line(const RunData& run, Figure figure, const std::string& client,
+                                  const SlideOptions& options) {
+  return options.from || options.to || !options.includes(client) ? nullptr
+                                                                 : value_with_id(run.figures, id_of(figure), client);
+}
+
 std::vector<PlotRow> rows_of(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options) {
   std::vector<PlotRow> rows;
   const bool draws_flows =
@@ -358,7 +374,7 @@ std::vector<PlotRow> rows_of(std::string_view plot, const std::vector<RunData>& 
   if (draws_flows) rows.push_back(flow_row(plot, runs, options));
   if (plot == "partition-lag") rows.push_back(partition_lag_row(runs, options));
   for (const PlotDefinition& definition : plot_table())
-    if (definition.plot == plot && !draws_flows) rows.push_back(row_of(definition, runs, options));
+    if (definition.plot == plot && !draws_flows) rows.push_back(plot_row(definition, runs, options));
   if (plot == "offsets") rows.push_back(offsets_row(runs, options));
   if (plot == "latency-cdf") rows.push_back(percentiles_row(runs, options));
   if (plot == kMetricPlots) rows = metric_rows(runs, options);

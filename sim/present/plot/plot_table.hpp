@@ -26,7 +26,7 @@ enum class Shape : std::uint8_t {
   rate,        // records a second in each interval
   latency,     // seconds, by arrival; only for results without flows
   send_time,   // the highest latency in seconds by send time; HUGE_VAL if a record never arrives
-  waiting,     // the records that are sent and not processed
+  waiting,     // the lag, the records in the producer and those that stay missing, as stacked areas
   percentile,  // seconds by rank, not by time
   metric,      // a value of `plot --metric`
 };
@@ -40,6 +40,7 @@ struct DataLine {
   bool secondary = false;  // it is drawn only beside a single other line
   const FlowData* flow = nullptr;  // the details, for a panel that has only this line
   std::string figure{};            // replaces the number that the points would give
+  const FigureValue* value = nullptr;  // the summary's total or peak of this line; see figure_of_line()
   Points low{}, high{};            // the range of several seeds, of which `points` is the median
 };
 
@@ -52,11 +53,20 @@ struct PlotRow {
   bool in_seconds = false;    // of a metric
   bool by_partition = false;  // DataLine::client names a partition, whose samples can miss its peak
   bool has_dots = false;      // the latencies of its flows are dots, and not lines
+  bool has_lag_gaps = false;  // its main lines are the committed lag
   double threshold = 0;       // a horizontal line; 0 for none
 };
 
 /// Defined in flow_lines.cpp: the row of `end-to-end`, `latency`, `waiting` or kMainLatencyPlot.
 PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options);
+
+/// A line without the areas must not add different kinds of records. It then has a group's lag, or the records that
+/// wait in a producer.
+void keep_own_waiting_records(PlotRow& row, const SlideOptions& options);
+
+/// Returns the client's value of the figure, or null if the options select only a part of its records.
+const FigureValue* figure_of_line(const RunData& run, Figure figure, const std::string& client,
+                                  const SlideOptions& options);
 
 /// Returns the rows of a plot that have data within the chosen time.
 std::vector<PlotRow> rows_of(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options);

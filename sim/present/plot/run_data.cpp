@@ -8,6 +8,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/files/stored_figures.hpp"
 #include "sim/present/plot/older/older_results.hpp"
 
 namespace kafkasim::sim {
@@ -106,8 +107,14 @@ Points RunData::points(Csv RunData::*series, const std::string& column) const {
                      : series == &RunData::offsets      ? "offsets "
                      : series == &RunData::availability ? "availability "
                                                         : "";
-  if (const auto between = extremes.find(file + column); between != extremes.end())
+  if (const auto between = extremes.find(file + column); between != extremes.end()) {
+    // The rows of these files have the peaks of their intervals, and the extremes have the samples; see with_peaks().
+    if (series == &RunData::lag || series == &RunData::backlog)
+      for (Curve::Point& sample : found)
+        for (const Curve::Point& exact : between->second)
+          if (exact.x == sample.x) sample.y = exact.y;
     found.insert(found.begin(), between->second.begin(), between->second.end());
+  }
   if (series == &RunData::lag)
     for (const Mark& gap : lag_gaps_of(*this, column)) {
       for (Curve::Point& point : found)
@@ -158,6 +165,12 @@ bool has_finding_type(const JsonValue& finding, FindingType type) {
 
 double number_of(const JsonValue& value) { return Csv{{""}, {{value.text()}}}.number(0, 0); }
 
+FigureValue stored_figure(const std::string& name, const JsonValue& count) {
+  const FigureRow* row = name.empty() ? nullptr : figure_of_metric(name);
+  return {.figure = row == nullptr ? Figure::none : row->figure,
+          .amount = static_cast<std::int64_t>(count.unsigned_integer().value_or(0))};
+}
+
 RunData read_run(const fs::path& directory, const std::string& folder) {
   const fs::path from = folder.empty() ? directory : directory / folder;
   RunData run;
@@ -191,6 +204,7 @@ RunData read_run(const fs::path& directory, const std::string& folder) {
   run.traffic_end = number_of(flows["traffic_end_s"]);
   run.path = from;
   run.result = document;
+  run.figures = stored_figures(document);
   run.split = read_csv(from / "latency" / "split.csv");
   run.pauses = read_csv(from / "latency" / "pauses.csv");
   for (const Csv* series : {&run.lag, &run.throughput, &run.latency, &run.availability})

@@ -43,6 +43,7 @@ struct RunData {
   std::vector<std::string> other_clients;  // they have their own columns, so this one omits their events
   bool has_pause_panel = false;            // it shows the rebalances, so the timeline omits them
   JsonValue result;  // result.json
+  std::vector<FigureValue> figures;  // its list; the texts of the plots take their figures from here
   JsonValue presentation;          // series/plots.json
   JsonValue pictures;              // series/pictures.json; see stored_pictures() for earlier releases
   std::vector<std::string> plots;  // those that the scenario names
@@ -70,6 +71,9 @@ bool has_finding_type(const JsonValue& finding, FindingType type);
 
 /// Returns a JSON number, or NaN for any other value.
 double number_of(const JsonValue& value);
+
+/// Returns the figure with this name and count. It is Figure::none if there is no such figure.
+FigureValue stored_figure(const std::string& name, const JsonValue& count);
 
 /// Reads the run in `folder` below `directory`. Throws OutputError if it cannot be read or has no time series.
 RunData read_run(const std::filesystem::path& directory, const std::string& folder);

@@ -34,9 +34,10 @@ std::string range_figure(const std::vector<const DataLine*>& seeds, const PlotRo
   double low = HUGE_VAL, high = 0;
   std::size_t harmed = 0;
   for (const DataLine* line : seeds) {
-    const double value = shape == Shape::total     ? line->points.back().y
-                         : shape == Shape::waiting ? line->flow->max_waiting
-                                                   : line->flow->max;
+    const double value = shape == Shape::send_time ? line->flow->max
+                         : line->value != nullptr  ? static_cast<double>(line->value->amount)
+                         : shape == Shape::total   ? line->points.back().y
+                                                   : std::round(highest(line->points));
     low = std::fmin(low, value);
     high = std::fmax(high, value);
     harmed += shape == Shape::send_time && line->flow->has_harm() ? 1 : 0;
@@ -44,9 +45,11 @@ std::string range_figure(const std::vector<const DataLine*>& seeds, const PlotRo
   const char* unit = shape == Shape::send_time ? "s" : "";
   std::string text;
   if (low <= high) {
-    text = (shape == Shape::total ? "" : "max ") + value_text(low, unit);
+    const DataLine& any = *seeds.front();
+    text = any.value != nullptr ? std::string{row_of(any.value->figure).label} + ": "
+                                : any.quantity + (shape == Shape::total ? ": " : ": max ");
+    text += value_text(low, unit);
     if (value_text(low, unit) != value_text(high, unit)) text += " to " + value_text(high, unit);
-    if (shape == Shape::total) text += " " + seeds.front()->quantity;
   }
   if (harmed == 0) return text;
   return text + (text.empty() ? "" : ", ") + "missing records in " + std::to_string(harmed) + " of " +

@@ -27,6 +27,7 @@ void add_bars(const ComparedMetric& metric, const std::vector<ComparedMetric>& m
     if (length > 0) panel.boxes.push_back({0, length, y + half, y - half, metric.colour});
     if (pitch >= kMinLabelPitch) panel.labels.push_back({length, y, " " + value_text(value, metric.unit)});
   }
+  if (pitch >= kMinLabelPitch) state_metric(metric, panel);
   panel.x = metric.unit == "s" ? duration_axis(high * 1.25) : count_axis(high * 1.35);
   if (metric.unit == "B") panel.x->ticks = {{0, "0"}};  // the bars have their sizes in larger units
 }
@@ -42,7 +43,6 @@ Chart bars(const std::vector<RunData>& runs, const std::vector<ComparedMetric>& 
   for (const ComparedMetric& metric : metrics) {
     Panel& panel = chart.panels.emplace_back();
     panel.title = metric.label;
-    if (!metric.shown && metric.unit == "records") panel.notes = {metric.unit};
     for (const RunData& run : runs) panel.rows.push_back({0, name_of(runs, run)});
     panel.height = 1;
     panel.x = count_axis(1);
@@ -87,8 +87,11 @@ std::optional<Chart> values_slide(const std::vector<RunData>& runs, const SlideO
   std::vector<ComparedMetric> metrics;
   for (const ValueRow& line : lines) metrics.emplace_back(shown_metric(runs, line.label)).unit = line.unit;
   std::vector<ValueRow> rows;
-  for (const std::size_t i : drawn_metrics(metrics, kMaxValueRows))
+  Panel values;
+  for (const std::size_t i : drawn_metrics(metrics, kMaxValueRows)) {
     rows.emplace_back(lines[i]).colour = metrics[i].colour;
+    state_metric(metrics[i], values);
+  }
   leave_out(rows.size(), lines.size(), "", "values", nullptr, chart);
   double label = 0;
   for (const ValueRow& row : rows) label = std::max(label, text_width(row.words));
@@ -112,6 +115,7 @@ std::optional<Chart> values_slide(const std::vector<RunData>& runs, const SlideO
   const auto drawn = [&](double pitch) {
     Chart filled = chart;
     add_value_rows(rows, filled, pitch, headers);
+    filled.panels.back().stated = values.stated;
     return filled;
   };
   return drawn(std::clamp(1.999 + spare_lines(drawn(2)) / static_cast<double>(rows.size()), 2.0, 24.0));

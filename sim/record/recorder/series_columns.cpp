@@ -284,14 +284,17 @@ void SeriesRecorder::add_change(const View& view, const PartitionChanged& change
 }
 
 std::vector<std::pair<std::string, std::string>> SeriesRecorder::files(const View& view) const {
-  return {{"lag.csv", lag.csv()},
+  std::string between = extremes.csv();
+  const std::string lags = with_peaks("lag", lag.csv(), between),
+                    backlogs = with_peaks("backlog", backlog.csv(), between);
+  return {{"lag.csv", lags},
           {"throughput.csv", throughput.csv()},
           {"latency.csv", latency.csv()},
           {"availability.csv", availability.csv()},
-          {"backlog.csv", backlog.csv()},
+          {"backlog.csv", backlogs},
           {"records.csv", records.csv()},
           {"offsets.csv", offsets.csv()},
-          {"extremes.csv", extremes.csv()},
+          {"extremes.csv", between},
           {"changes.csv", changes_},
           {"faults.csv", faults_.csv(view)},
           {"end_to_end.csv", end_to_end.csv()},

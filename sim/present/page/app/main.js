@@ -6,7 +6,7 @@ import { addButton, byId, keepScrollPosition, make } from "./common/dom.js";
 import { openFaultMenu } from "./live/fault_menu.js";
 import { RerunController } from "./live/rerun.js";
 import { parseFragment } from "./live/url_fragment.js";
-import { firstRunIndex } from "./model/outcome.js";
+import { firstRunIndex, runOfEntry } from "./model/outcome.js";
 import { search } from "./model/search.js";
 import { mostEventfulPartitions } from "./model/state.js";
 import { formatCount } from "./model/text.js";
@@ -385,7 +385,7 @@ function show(newRuns, run, t) {
 
 byId("to-card").onclick = () => showSummary(dialog("card"), currentData(), runs, screen.run, t => goTo(chosen, t));
 const engine = document.getElementById("engine");
-const firstRuns = data.runs.map(({ label, run, cures }) => ({ ...run, label, cures }));
+const firstRuns = data.runs.map(runOfEntry);
 if (engine) {
   rerun = new RerunController(data, firstRuns, JSON.parse(engine.textContent || ""), screen, {
     open,

@@ -7,37 +7,29 @@
 namespace kafkasim::sim::page {
 namespace {
 
-// The metrics of the scenario language, the values of Problem::metric that they concern, and the row of the summary's
-// table that has their figure. The lists are separated by spaces.
-constexpr struct {
-  std::string_view functions, problems, row;
-} kAskedMetrics[] = {
-    {"lost", "lost", "lost"},
-    {"failed lost_unacked", "failed failed_in_log indeterminate", "failed"},
-    {"not_taken blocked", "not_taken blocked", "blocked"},
-    {"duplicated", "duplicated", "duplicated"},
-    {"reordered", "reordered", "reordered"},
-    {"split_keys", "split_keys", "split_keys"},
-    {"gap", "outage delivery_gap", "outage"},
-    {"latency", "median_latency max_latency", "median_latency"},
-    {"end_to_end first_delivery", "median_end_to_end max_end_to_end", "median_end_to_end"},
-    {"time_to_processed", "max_time_to_processed", ""},
-    {"rebalances", "pause", "rebalances"},
-    {"rebalance_pause paused_partition_seconds", "pause", "pause"},
-    {"redelivered processed_again", "redelivered processed_again", "redelivered"},
-    {"skipped never_processed given_up", "skipped never_processed given_up before_start deleted_before_start", ""},
-    {"out_of_order processed_out_of_order", "out_of_key_order processed_out_of_order reordered", "out_of_key_order"},
-    {"lag position_lag backlog", "unread max_end_to_end max_time_to_processed", "max_backlog"},
-    {"unread", "unread", "unread"},
-    {"delivered processed committed first_offset", "redelivered processed_again skipped never_processed unread", ""},
-    {"effects", "twice missing unfounded", "twice"},
-};
+// Adds the figures that the functions of an expression measure.
+void add_asked_figures(const std::string& expression, bool (&asked)[kFigureCount]) {
+  for (std::size_t end = expression.find('('); end != std::string::npos; end = expression.find('(', end + 1)) {
+    const std::string_view start = std::string_view{expression}.substr(0, end);
+    const std::string_view metric = start.substr(start.find_last_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") + 1);
+    if (metric.empty()) continue;
+    // These offsets have no figure. They say how far a group has read.
+    if (metric == "committed" || metric == "first_offset") asked[static_cast<std::size_t>(Figure::delivered)] = true;
+    const FigureRow *of_producer = figure_of_metric(metric, ClientRole::producer),
+                    *of_group = figure_of_metric(metric, ClientRole::group);
+    for (const FigureRow& row : figure_rows())
+      if (&row == of_producer || &row == of_group || row.source.name == metric)
+        asked[static_cast<std::size_t>(row.figure)] = true;
+  }
+}
 
-std::vector<std::string_view> listed_words(std::string_view list) {
-  std::vector<std::string_view> words;
-  for (std::size_t begin = 0; begin < list.size(); begin += words.back().size() + 1)
-    words.push_back(list.substr(begin, list.find(' ', begin) - begin));
-  return words;
+// A plain count, such as the processed records, concerns each count of its clients. A lag and a latency are both about
+// slow records.
+bool concerns_figure(const FigureRow& asked, const FigureRow& problem) {
+  if ((asked.roles & problem.roles) == 0) return false;
+  if (!asked.why) return asked.section == TableSection::durability && !problem.is_time();
+  if (problem.section == TableSection::latency && asked.section >= TableSection::lag) return true;
+  return asked.why == problem.why;
 }
 
 // A fraction of 100 or more is rounded, as in the summary. A unit that ends the label is not repeated.
@@ -55,22 +47,16 @@ MessageArgument figure_value(const std::string& label, const Value& value, Dimen
 }  // namespace
 
 AskedMetrics::AskedMetrics(const Result& result) : result_{result} {
-  for (const ShownValue& shown : result.shown) expressions_ += " " + shown.expression;
+  for (const ShownValue& shown : result.shown) add_asked_figures(shown.expression, asked_);
   for (const AskedResult& question : result.asked)
     for (const AnswerResult& answer : question.answers)
-      for (const auto& [expression, value] : answer.figures) expressions_ += " " + expression;
-}
-
-bool AskedMetrics::uses(std::string_view function) const {
-  const std::string call = std::string{function} + "(";
-  return expressions_.find(" " + call) != std::string::npos || expressions_.find("(" + call) != std::string::npos;
+      for (const auto& [expression, value] : answer.figures) add_asked_figures(expression, asked_);
 }
 
 bool AskedMetrics::concern(const Problem& problem) const {
-  for (const auto& metric : kAskedMetrics)
-    for (const std::string_view function : listed_words(metric.functions))
-      for (const std::string_view measured : listed_words(metric.problems))
-        if (measured == id_of(problem.figure) && uses(function)) return true;
+  if (problem.figure == Figure::none) return false;
+  for (const FigureRow& row : figure_rows())
+    if (asked_[static_cast<std::size_t>(row.figure)] && concerns_figure(row, row_of(problem.figure))) return true;
   return false;
 }
 
@@ -85,20 +71,15 @@ std::vector<Message> AskedMetrics::figures(const Problem* stated) const {
         {"diagram.figure",
          {{"label", shown.label}, figure_value(shown.label, shown.measured, shown.dimension, shown.value)}});
   }
-  if (!result_.shown.empty() || expressions_.empty()) return figures;
-  const std::vector<Measurement> rows = measurements_of(result_);
-  for (const auto& metric : kAskedMetrics) {
-    bool is_asked = false;
-    for (const std::string_view function : listed_words(metric.functions)) is_asked = is_asked || uses(function);
-    for (const Measurement& row : rows) {
-      if (!is_asked || row.type->id != metric.row || row.level == RowLevel::hidden || !row.value.is_number()) continue;
-      if (stated != nullptr && id_of(stated->figure) == metric.row && stated->client == row.client) continue;
-      if (stated != nullptr && concern(*stated) && row.value.number == 0) continue;  // a wrong answer is about it
-      figures.push_back({"diagram.figure",
-                         {{"label", row.label()},
-                          {"client", row.client},
-                          figure_value("", row.value, row.dimension(), std::to_string(row.value.number))}});
-    }
+  if (!result_.shown.empty() || result_.asked.empty()) return figures;
+  for (const FigureValue& value : figure_values(result_)) {
+    if (!asked_[static_cast<std::size_t>(value.figure)] || !value.in_summary) continue;
+    if (stated != nullptr && stated->figure == value.figure && stated->client == value.client) continue;
+    if (stated != nullptr && concern(*stated) && value.amount == 0) continue;  // a wrong answer is about it
+    figures.push_back({"diagram.figure",
+                       {{"label", row_of(value.figure).label},
+                        {"client", value.client},
+                        {"value", amount_text(value.figure, value.amount)}}});
   }
   return figures;
 }

@@ -1,11 +1,10 @@
 // Determines what a scenario asks about, from the metrics in its `show` and `ask`.
 #pragma once
 
-#include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/common/text/message.hpp"
+#include "sim/run/figures/figure.hpp"
 
 namespace kafkasim::sim {
 struct Problem;
@@ -25,10 +24,8 @@ class AskedMetrics {
   std::vector<Message> figures(const Problem* stated) const;
 
  private:
-  bool uses(std::string_view function) const;
-
   const Result& result_;
-  std::string expressions_;  // each one follows a space
+  bool asked_[kFigureCount]{};  // by Figure
 };
 
 }  // namespace kafkasim::sim::page

@@ -175,7 +175,7 @@ std::vector<Passage> closing_passages(const Result& result, bool has_problems) {
     is_intact = is_intact && (row.type->kind != RowKind::problem || row.value.number == 0);
   for (const Problem& problem : result.problems)
     is_intact = is_intact && severity_of(problem.kind) == SymptomSeverity::delay;
-  for (const auto& [group, figures] : result.lag)
+  for (const auto& [group, figures] : result.start_ups)
     for (const Problem& problem : result.problems)
       if (problem.client == group && problem.figure == Figure::max_end_to_end && !problem.of_start_up &&
           result.shown.empty() && result.asked.empty())

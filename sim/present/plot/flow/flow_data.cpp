@@ -109,12 +109,12 @@ Points FlowData::latency_line(LatencyColumn column, double first, double last) c
   return line;
 }
 
-Points FlowData::waiting_line(std::size_t places, double first, double last) const {
+Points FlowData::waiting_line(std::size_t places, double first, double last, Place first_place) const {
   Points line;
   Curve::Point before{HUGE_VAL, 0};
   for (const std::vector<double>& row : waiting) {
     Curve::Point point{row[0], 0};
-    for (std::size_t place = 1; place <= places; ++place) point.y += row[place];
+    for (std::size_t place = first_place; place <= places; ++place) point.y += row[place];
     for (const double edge : {first, last})
       if (before.x < edge && edge < point.x)
         line.push_back({edge, std::lerp(before.y, point.y, (edge - before.x) / (point.x - before.x))});
@@ -143,7 +143,7 @@ std::vector<FlowData> read_flows(const JsonValue& document) {
         .max = number_of(client["max_s"]),
         .max_lag = number_of(client["max_lag"]),
         .max_backlog = number_of(client["max_backlog"]),
-        .max_waiting = number_of(client["max_waiting"]),
+        .max_in_producer = number_of(client["max_in_producer"]),
         .in_transit_from = number_of(client["in_transit_from_s"]),
         .latency = number_rows(client["latency"], FlowData::kLatencyColumns),
         .waiting = waiting_rows_of(client),
@@ -152,7 +152,8 @@ std::vector<FlowData> read_flows(const JsonValue& document) {
     for (std::vector<double>& row : flow.latency)
       for (double& value : row) value = value < 0 ? HUGE_VAL : value;
     for (const JsonValue& mark : client["marks"].elements())
-      flow.outcomes.push_back({mark["kind"].string(), mark["label"].string(), read_periods(mark["times"])});
+      flow.outcomes.push_back({mark["kind"].string(), mark["label"].string(), read_periods(mark["times"]),
+                               stored_figure(mark["figure"].string(), mark["records"])});
     flows.push_back(std::move(flow));
   }
   return flows;

@@ -18,6 +18,7 @@ struct FlowData {
   struct Outcome {
     std::string kind, label;
     std::vector<Mark> times{};
+    FigureValue figure{};  // that the label states, if any
 
     bool never_arrives() const { return kind == "lost" || kind == "failed" || kind == "missing"; }
   };
@@ -29,7 +30,8 @@ struct FlowData {
   bool has_dots =
       false;       // lines would jump between slow and fast records, or an earlier release has not ruled that out
   int colour = 0;  // of the client's name; 0 for any
-  double start_up_end = 0, max = 0, max_lag = 0, max_backlog = 0, max_waiting = 0;
+  double start_up_end = 0, max = 0, max_lag = 0, max_backlog = 0;
+  double max_in_producer = 0;  // NaN in earlier releases, whose `waiting_figure` adds these records to the lag
   /// Some records that were sent from this time on still wait at the end. The others would look like a recovery.
   double in_transit_from = 0;
   std::vector<std::vector<double>> latency{};  // a record that never arrives has the latency HUGE_VAL
@@ -45,8 +47,12 @@ struct FlowData {
   Points latency_dots(LatencyColumn column, double first, double last) const;
   /// One latency column as a line within [first, last]. It has a gap where no record was sent for a long time.
   Points latency_line(LatencyColumn column, double first, double last) const;
-  /// The sum of the places up to the one with this number.
-  Points waiting_line(std::size_t places, double first, double last) const;
+  /// The sum of the places from `first_place` up to the one with this number.
+  Points waiting_line(std::size_t places, double first, double last, Place first_place = in_producer) const;
+  /// The lag of a group, or the records that wait in a producer.
+  Points own_waiting_line(double first, double last) const {
+    return is_group ? waiting_line(in_consumer, first, last, in_log) : waiting_line(in_producer, first, last);
+  }
 };
 
 std::vector<FlowData> read_flows(const JsonValue& document);

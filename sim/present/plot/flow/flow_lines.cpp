@@ -5,6 +5,8 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/message.hpp"
+#include "sim/present/files/figure_lines.hpp"
+#include "sim/present/files/flow_figures.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/plot_table.hpp"
 
@@ -38,23 +40,23 @@ std::string latency_figure(const FlowData& flow, const SlideOptions& options) {
     has_never = has_never || row[FlowData::maximum] == HUGE_VAL;
   }
   if (slowest < 0) return say(flow.is_group ? "picture.latency.no-arrival" : "picture.latency.no-acknowledgement");
-  const char* id = !has_never      ? "picture.latency.peak"
-                   : flow.is_group ? "picture.latency.missing"
-                                   : "picture.latency.failing";
-  return say(id, {{"max", short_seconds(slowest)}}) +
+  return (has_never ? say(flow.is_group ? "picture.latency.missing" : "picture.latency.failing") + "; " : "") +
+         say("picture.latency.peak", {{"max", short_seconds(slowest)}}) +
          (!is_part && flow.start_up_end > 0 ? say("picture.after-start-up") : "");
 }
 
-std::string waiting_figure(const FlowData& flow, const SlideOptions& options) {
-  if (!options.from && !options.to && !flow.waiting_figure.empty()) return flow.waiting_figure;
-  const Points line = flow.waiting_line(FlowData::in_consumer, options.from.value_or(0), options.to.value_or(HUGE_VAL));
-  return say("picture.waiting.peak", {{"records", value_text(std::round(highest(line)), "")}});
+// `lag` is the figure of the whole run, or null.
+std::string waiting_figure(const FlowData& flow, const FigureValue* lag, const SlideOptions& options) {
+  if (!options.from && !options.to && flow.max_in_producer >= 0) return flow.waiting_figure;
+  if (lag != nullptr) return labelled_amount(lag->figure, lag->amount);
+  const double peak = highest(flow.own_waiting_line(options.from.value_or(0), options.to.value_or(HUGE_VAL)));
+  return say(flow.is_group ? "picture.waiting.lag" : "picture.waiting.in-producer",
+             {{"records", value_text(std::round(peak), "")}});
 }
 
-const char* waiting_title(bool has_group, bool has_producer, bool has_loss) {
+const char* waiting_title(bool has_group, bool waits_in_producer, bool has_loss) {
   if (!has_group) return has_loss ? "Sent, but not acknowledged, or lost" : "Sent, but not acknowledged";
-  return has_producer ? "Sent, but not processed (group) or not acknowledged (producer)"
-                      : "Lag (sent, but not processed)";
+  return waits_in_producer ? "Lag and records waiting in the producer" : "Lag";
 }
 
 const char* latency_title(bool has_group, bool has_producer) {
@@ -69,7 +71,7 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
   const bool is_waiting = plot == "waiting";
   const double first = options.from.value_or(0), last = options.to.value_or(HUGE_VAL);
   PlotRow row{"", is_waiting ? Shape::waiting : Shape::send_time};
-  bool has_group = false, has_producer = false, has_loss = false, ends_early = false;
+  bool has_group = false, has_producer = false, waits_in_producer = false, has_loss = false, ends_early = false;
   for (std::size_t r = 0; r < runs.size(); ++r)
     for (const FlowData& flow : runs[r].flows) {
       const bool is_wanted = is_waiting || plot == kMainLatencyPlot ? is_main_flow(flow, runs, options)
@@ -79,20 +81,32 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
       (flow.is_group ? has_group : has_producer) = true;
       ends_early = ends_early || flow.is_processed_late;
       has_loss = has_loss || (!flow.outcomes.empty() && flow.outcomes.front().kind == "lost");
+      const Figure peak = is_waiting ? Figure::peak_lag : flow.is_group ? Figure::max_end_to_end : Figure::max_latency;
+      const FigureValue* value = figure_of_line(runs[r], peak, flow.name, options);
+      if (is_waiting) {
+        const double in_producer = highest(flow.waiting_line(FlowData::in_producer, first, last));
+        waits_in_producer =
+            waits_in_producer || is_notable_in_producer(std::llround(in_producer),
+                                                        std::llround(highest(flow.own_waiting_line(first, last))));
+      }
       row.lines.push_back({.run = r,
                            .client = flow.name,
-                           .quantity = is_waiting ? "waiting records" : "slowest record",
+                           .quantity = !is_waiting     ? "slowest record"
+                                       : flow.is_group ? "lag"
+                                                       : "waiting in the producer",
                            .points = is_waiting ? flow.waiting_line(FlowData::lost, first, last)
                                                 : flow.latency_line(FlowData::maximum, first, last),
                            .colour = is_waiting ? 0 : Hue::latency,
                            .flow = &flow,
-                           .figure = is_waiting ? waiting_figure(flow, options) : latency_figure(flow, options)});
+                           .figure = is_waiting ? waiting_figure(flow, value, options) : latency_figure(flow, options),
+                           .value = value});
       row.has_dots = row.has_dots || (!is_waiting && flow.has_dots);
     }
   std::map<std::string, std::size_t> places;  // the clients have the same order in all runs
   for (const DataLine& line : row.lines) places.try_emplace(line.client, places.size());
   stable_order(row.lines, [&](const DataLine& a, const DataLine& b) { return places[a.client] < places[b.client]; });
-  row.title = is_waiting ? waiting_title(has_group, has_producer, has_loss) : latency_title(has_group, has_producer);
+  row.title = is_waiting ? waiting_title(has_group, has_producer || waits_in_producer, has_loss)
+                         : latency_title(has_group, has_producer);
   if (is_waiting && !has_producer)
     for (const DataLine& line : row.lines)
       if (const std::string& until = line.flow->until; !until.empty() && until != "processed")
@@ -100,6 +114,18 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
                                           : "Lag (without witness lines: not committed or not fetched)";
   if (!is_waiting && ends_early && !has_producer) row.title = "End-to-end latency until poll(), by send time";
   return row;
+}
+
+void keep_own_waiting_records(PlotRow& row, const SlideOptions& options) {
+  if (row.shape != Shape::waiting) return;
+  bool has_group = false, has_producer = false;
+  for (DataLine& line : row.lines) {
+    if (line.flow == nullptr) return;
+    (line.flow->is_group ? has_group : has_producer) = true;
+    line.points = line.flow->own_waiting_line(options.from.value_or(0), options.to.value_or(HUGE_VAL));
+  }
+  if (!row.lines.empty() && row.lines.front().flow->until.empty())
+    row.title = waiting_title(has_group, has_producer, false);
 }
 
 }  // namespace kafkasim::sim

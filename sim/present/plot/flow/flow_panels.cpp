@@ -69,10 +69,11 @@ Panel outcome_lane(const FlowData::Outcome& outcome, PanelScale scale) {
   }
   if (lane.boxes.empty()) return lane;
   constexpr double kBoldWidth = 1.15;
-  const std::string text = elide_end(outcome.label + (is_cut ? " in the whole run"
-                                                      : lane.boxes.size() > 1 && outcome.kind != "blocked" ? " in total"
-                                                                                                           : ""),
-                                     (x.high - x.low) / scale.em / kBoldWidth);
+  const bool is_figure = outcome.figure.figure != Figure::none;  // its label ends with the amount
+  const bool is_sum = lane.boxes.size() > 1 && outcome.kind != "blocked" && !is_figure;
+  const std::string label = outcome.label + (is_cut ? " in the whole run" : is_sum ? " in total" : "");
+  const std::string text = (is_figure ? elide_middle : elide_end)(label, (x.high - x.low) / scale.em / kBoldWidth);
+  lane.stated.push_back(outcome.figure);
   const double pad = scale.em * 0.4, length = text_width(text) * kBoldWidth * scale.em;
   const bool is_light = colour == Hue::in_producer || colour == Hue::not_delivered;
   const auto place = [&](double left, int ink) { lane.labels.assign(1, {left, 0, text, ink, TextLabel::Style::bold}); };
@@ -137,9 +138,9 @@ void label_slow_partitions(const FlowData& flow, PanelScale scale, Panel& panel)
 }
 
 void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend) {
-  static constexpr std::pair<int, const char*> kPlaces[] = {{Hue::in_producer, "in the producer"},
-                                                            {Hue::in_log, "in the log"},
-                                                            {Hue::in_consumer, "in the consumer, after poll()"},
+  static constexpr std::pair<int, const char*> kPlaces[] = {{Hue::in_producer, "waiting in the producer"},
+                                                            {Hue::in_log, "lag"},
+                                                            {Hue::in_consumer, "lag after poll(), in the consumer"},
                                                             {Hue::not_delivered, "never processed"},
                                                             {Hue::failed, "failed"},
                                                             {Palette::light_red, "lost"}};
@@ -159,7 +160,7 @@ void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, st
     if (thickness > y.high / (place == 0 ? 50 : 200)) {  // each record is in the producer for a moment
       add_band(lower, upper, {kPlaces[place].first, {}}, panel);
       const char* name = place + 1 == FlowData::never_processed && !flow.is_group ? "dropped"
-                         : place == 0 && is_blocked ? "in the producer, or due while send() blocks"
+                         : place == 0 && is_blocked ? "waiting in the producer, or for a blocked send()"
                                                     : kPlaces[place].second;
       add_once({Stroke::square, kPlaces[place].first, name}, legend);
     }
@@ -170,13 +171,13 @@ void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, st
 void label_lag_gaps(const FlowData& flow, bool is_only_line, PanelScale scale, Panel& panel) {
   if (std::isnan(flow.max_lag)) return;
   for (const Mark& gap : flow.lag_gaps) {
-    if (is_only_line && (label_period(gap, "lag unknown: " + gap.label, Palette::dark_grey, {0.9}, scale, panel) ||
-                         label_period(gap, "lag unknown", Palette::dark_grey, {0.9}, scale, panel)))
+    if (is_only_line && (label_period(gap, "unknown: " + gap.label, Palette::dark_grey, {0.9}, scale, panel) ||
+                         label_period(gap, "unknown", Palette::dark_grey, {0.9}, scale, panel)))
       continue;
     // A line that only starts late has no gap.
     const bool is_visible = gap.begin > flow.start_up_end &&
                             std::min(gap.end, scale.x.high) - std::max(gap.begin, scale.x.low) > scale.em / 4;
-    const std::string note = "gap: lag unknown (" + gap.label + ")";
+    const std::string note = "gap: committed lag unknown (" + gap.label + ")";
     if (is_visible && std::find(panel.notes.begin(), panel.notes.end(), note) == panel.notes.end())
       panel.notes.push_back(note);
   }
@@ -203,6 +204,7 @@ std::vector<Panel> outcome_strips(const std::vector<std::vector<FlowData::Outcom
         for (const Box& bar : lane.boxes)
           strip.boxes.push_back({bar.left, bar.right, top + bar.bottom, top + bar.top, bar.colour});
         strip.labels.emplace_back(lane.labels.front()).y += top;
+        strip.stated.push_back(lane.stated.front());
       }
     }
   }

@@ -7,7 +7,7 @@
 
 namespace kafkasim::sim {
 
-/// Adds a footnote with the counts of harmed records that no text of the chart states.
+/// Adds a footnote with the counts of harmed records that are in no Panel::stated of the chart.
 void name_other_harm(const std::vector<RunData>& runs, const SlideOptions& options, Chart& chart);
 
 }  // namespace kafkasim::sim

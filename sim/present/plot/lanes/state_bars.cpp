@@ -103,9 +103,9 @@ EventLane longest_pause_lane(const RunData& run) {
     for (const StoredPause& pause : stored_pauses(run, group)) {
       if (pause.end - pause.begin <= longest || pause.is_of_start_up) continue;
       longest = pause.end - pause.begin;
-      const std::string start = names.size() > 1 ? run.label_of(group) + ": longest" : "longest",
-                        length = " pause " + short_seconds(longest);
-      lane.events.assign(1, {pause.begin, pause.end, start + " partition" + length, {start + length}});
+      const std::string start = names.size() > 1 ? run.label_of(group) + ": " : "", length = short_seconds(longest);
+      const std::string label = start + std::string{row_of(Figure::pause).label} + ": " + length;
+      lane.events.assign(1, {pause.begin, pause.end, label, {start + "longest pause " + length}});
     }
   return lane;
 }

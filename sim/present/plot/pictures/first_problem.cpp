@@ -33,8 +33,9 @@ std::vector<Panel> pause_panels(std::span<const RunData> columns, const SlideOpt
     draw_pause_rows(chart, scale, columns[i].last, columns.size() == 1, panel, legend);
     std::string figure = chart["count"].string();
     if (number_of(chart["pauses"]) > 0)
-      figure +=
-          " in " + chart["partitions"].string() + ", " + chart["longest"].string() + ", sum " + chart["sum"].string();
+      figure += " in " + chart["partitions"].string() + "; " + std::string{row_of(Figure::pause).label} + ": " +
+                short_seconds(number_of(chart["longest_s"])) + "; " + std::string{row_of(Figure::pause_sum).label} +
+                ": " + chart["sum"].string();
     if (pause_charts(columns[i], options).size() > 1)
       figure.insert(0, columns[i].label_of(chart["group"].string()) + ": ");
     panel.notes = wrapped_items({figure, chart["note"].string()}, 0.85 * (scale.x.high - scale.x.low) / scale.em + 1);

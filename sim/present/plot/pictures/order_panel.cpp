@@ -251,6 +251,8 @@ std::vector<Panel> order_panels(const std::vector<JsonValue>& excerpts, double w
     RecordDrawing{excerpts[i], rows, panel, legend}.draw();
     for (const TextLabel& label : texts[i])
       panel.labels.emplace_back(label).y += is_beside ? (rows.height - text_height) / 2 : rows.height + 0.5;
+    const JsonValue totals = excerpts[i]["figures"];
+    for (const std::string& figure : totals.keys()) panel.stated.push_back(stored_figure(figure, totals[figure]));
     if (!excerpts[i]) panel.labels.push_back({0, 1, "no record reached a log", Palette::dark_grey});
   }
   for (std::size_t row = 0; row < rows.count; ++row) {

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t kMaxBlocks = 6;
 constexpr double kLinesPerEm = 0.85, kLargeWidth = 1.15 / kLinesPerEm;  // of the labels, and of large ones
-constexpr double kLongestTitle = 13, kSumWidth = 12.5;                  // ems
+constexpr double kLongestTitle = 13, kSumWidth = 16.5;                  // ems
 constexpr double kLowestBlock = 4.9, kHighestRow = 2.4, kBlockGap = 0.5, kAxisHeight = 1.7;  // lines
 
 struct Block {
@@ -147,7 +147,7 @@ std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const Sli
   Panel strip = entry_strip(std::span{drawn}.first(has_same_entries ? 1 : drawn.size()), x, width);
   strip.height = std::max(strip.height, 1.3);
   strip.labels.push_back(
-      {x.high + 2.2 * em, strip.height - 0.6, "Sum of all pauses", Palette::black, TextLabel::Style::bold});
+      {x.high + 2.2 * em, strip.height - 0.6, "Partition pauses, sum", Palette::black, TextLabel::Style::bold});
   Panel sample{.height = 24.0 / static_cast<double>(blocks.size())};
   for (const Block& block : blocks) draw_pause_rows(block.chart, {x, em}, x.high, false, sample, chart.legend);
   chart.panels = {strip, axis_panel(x, em)};

@@ -10,6 +10,7 @@
 #include "core/base/time.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/record/recorder/lag_meter.hpp"
+#include "sim/run/figures/figure.hpp"
 
 namespace kafkasim::sim {
 
@@ -37,6 +38,8 @@ struct FlowMark {
   Message label;
   std::vector<Instant> edges{};  // the start and the end of each period
   bool in_transit = false;       // its records were still on their way when the run ended
+  Figure figure = Figure::none;  // the figure that counts such records
+  std::int64_t records = 0;
 };
 
 /// The records of a producer with all its instances, or the records for a group.

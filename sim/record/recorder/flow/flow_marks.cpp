@@ -75,10 +75,11 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
     early -= counts[before_start];
     counts[is_filtered ? filtered : missing] = rest - counts[before_start];
   }
-  const auto add = [&](const char* kind, FlowInterval::Count count, const char* label, std::int64_t records) {
+  const auto add = [&](const char* kind, FlowInterval::Count count, const char* label, std::int64_t records,
+                       Figure figure = Figure::none) {
     if (std::vector<Instant> edges = flow_periods(grid, client, count); records > 0 && !edges.empty())
-      client.flow.marks.push_back(
-          {kind, Message{label, {{"records", records}, {"time", view.now() - edges.front()}}}, std::move(edges)});
+      client.flow.marks.push_back({kind, Message{label, {{"records", records}, {"time", view.now() - edges.front()}}},
+                                   std::move(edges), false, figure, records});
     return records;
   };
   if (reasons.skipped + client.dropped == 0 && are_in_transit(grid, client)) {
@@ -92,11 +93,12 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
                 group == nullptr                ? "flow.acknowledged-and-lost"
                 : client.total(became_lost) > 0 ? "flow.lost"
                                                 : "flow.lost-after-delivery",
-                client.total(lost));
-  harmed += add("failed", failed, "flow.failed", client.total(failed));
-  harmed += add("missing", missing, missing_label(client, reasons, client.total(missing)), client.total(missing));
+                client.total(lost), Figure::lost);
+  harmed += add("failed", failed, "flow.failed", client.total(failed), Figure::failed);
+  harmed += add("missing", missing, missing_label(client, reasons, client.total(missing)), client.total(missing),
+                client.total(missing) == reasons.skipped ? Figure::skipped : Figure::none);
   add("omitted", resent, "flow.resent", client.total(resent));
-  add("duplicated", duplicated, "flow.duplicated", client.copies);
+  add("duplicated", duplicated, "flow.duplicated", client.copies, Figure::duplicated);
   if (client.total(before_start) * 8 > client.total(sent))  // the shaded start-up stands for a smaller share
     add("omitted", before_start, "flow.before-start", client.total(before_start));
   add("omitted", filtered,
@@ -105,7 +107,7 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
                          : "flow.compacted",
       client.total(filtered));
   if (group != nullptr) {
-    add("redelivered", redelivered, "flow.redelivered", group->redelivered);
+    add("redelivered", redelivered, "flow.redelivered", group->redelivered, Figure::redelivered);
     if (group->aborted_reads() > 0) client.flow.note = {"flow.aborted-reads", {{"records", group->aborted_reads()}}};
     client.passed = reasons.skipped + group->abandoned();
     for (const auto& [act, incident] : group->work)

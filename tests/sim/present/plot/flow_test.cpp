@@ -156,11 +156,21 @@ TEST_CASE("each variant's latency says how many of its partitions wait", "[flow]
 TEST_CASE("the lag has the figure and the axis of the waiting records, and not of the commits", "[flow]") {
   const std::vector<RunData> runs = record("", "{ at: 10s, freeze: g/1, for: 1s }");
   REQUIRE(number_of(runs[0].result["lag"]["g"]["max"]) > 450);
-  CHECK(group_of(runs[0]).max_waiting == number_of(runs[0].result["lag"]["g"]["max_backlog"]));
-  CHECK(group_of(runs[0]).max_waiting == Approx(100).margin(3));
   const Chart chart = slide_chart(runs, {.plots = {"waiting"}});
+  const FigureValue& stated = chart.panels.back().stated.at(0);
+  CHECK(stated.figure == Figure::peak_lag);
+  CHECK(std::to_string(stated.amount) == runs[0].result["lag"]["g"]["max_backlog"].text());
+  CHECK(stated.amount == Approx(100).margin(3));
   CHECK(chart.panels.back().y.value_or(Axis{}).high < 130);
   CHECK(chart.panels.back().curves.empty());
+}
+
+TEST_CASE("a line of the lag has no records that wait in the producer", "[flow]") {
+  const std::vector<RunData> runs = record("acks: all", "{ at: 10s, freeze: broker 3, for: 5s }", "1..3");
+  REQUIRE(waiting_at(runs[0], in_producer, 14) > 350);
+  const Chart chart = slide_chart(runs, {.plots = {"waiting"}});
+  for (const Curve::Point& point : chart.panels.back().curves.front().points)
+    if (point.x < 14.5) CHECK(point.y < 20);
 }
 
 TEST_CASE("a new coordinator that loads the offsets does not start a gap of its own", "[flow]") {

@@ -4,7 +4,7 @@
 import { svg } from "../common/dom.js";
 import { COLOURS, NEVER, clientCount, colourOf, counterparts, isNever, lagLines, needsDots } from "../model/flow.js";
 import { describeCommittedLag, describeLatency, describeWaiting } from "../model/flow.js";
-import { lagMeaning, mostWaiting, peakWaiting, totalWaiting } from "../model/flow.js";
+import { lagMeaning, mostWaiting, peakWaiting, waitingLine, waitsInProducer } from "../model/flow.js";
 import { maxOf, sum } from "../model/state.js";
 import { formatCount, formatLatency, keepUnitsAttached } from "../model/text.js";
 import { LEFT, RIGHT } from "./frame.js";
@@ -16,8 +16,8 @@ export const MEDIAN = 3;
 const P99 = 4;
 export const MAX = 5;
 /** The style and the label of each place in which records wait. The third text is the label for a producer. */
-const PLACES = [["in-producer", "in the producer"], ["in-log", "in the log"],
-  ["in-consumer", "in the consumer, after poll()"], ["is-skipped", "never processed", "dropped"],
+const PLACES = [["in-producer", "waiting in the producer"], ["in-log", "lag"],
+  ["in-consumer", "lag after poll(), in the consumer"], ["is-skipped", "never processed", "dropped"],
   ["is-failed", "failed"], ["is-lost", "lost"]];
 /** A share of the axis. */
 const THINNEST = 1 / 200;
@@ -31,8 +31,8 @@ export const startUpEnd = clients => maxOf(clients.map(client => client.start_up
  * @param {Run} run @param {string} title @param {FlowClient} client @param {string} figures
  */
 function heading(run, title, client, figures) {
-  const name = clientCount(run, client.kind) > 1 ? ` (${client.kind} ${client.name})` : "";
-  return [title, keepUnitsAttached(figures)].filter(Boolean).join(title.includes(":") ? "; " : ": ") + name;
+  const name = clientCount(run, client.kind) > 1 ? `, ${client.kind} ${client.name}` : "";
+  return title + name + (figures && ` (${keepUnitsAttached(figures)})`);
 }
 
 /**
@@ -192,11 +192,13 @@ function addCountChart(frame, clients, { id, title, height, most }) {
   return new LineChart(frame, { id, title, startUp: startUpEnd(clients), y, ticks: y.ticks(3), format: formatCount });
 }
 
-/** @param {Run} run @param {FlowClient[]} clients */
-function waitingTitle(run, clients) {
-  if (!run.flow) return "Unprocessed in the log";
-  if (clients[0].kind === "group") return `Lag (${lagMeaning(clients)})`;
-  const hasLoss = clients.some(client => client.waiting.some(sample => sample[5]));
+/** @param {FlowClient[]} clients */
+function waitingTitle(clients) {
+  const [first] = clients, isStacked = clients.length === 1;
+  if (clients.some(client => client.until)) return `Lag: ${lagMeaning(clients)}`;
+  if (first.kind === "group")
+    return isStacked && waitsInProducer(first) ? "Lag and records waiting in the producer" : "Lag";
+  const hasLoss = isStacked && first.waiting.some(sample => sample[5]);
   return "Sent, but not acknowledged" + (hasLoss ? ", or lost" : "");
 }
 
@@ -204,14 +206,15 @@ function waitingTitle(run, clients) {
 export function drawWaitingChart(frame, clients) {
   if (!clients.some(client => client.waiting.length)) return;
   const [worst] = clients.slice(0, COLOURS).sort((a, b) => peakWaiting(b) - peakWaiting(a));
-  const title = heading(frame.run, waitingTitle(frame.run, clients), worst, describeWaiting(worst));
-  const chart = addCountChart(frame, clients, { id: "waiting", title, height: HEIGHT, most: mostWaiting });
+  const title = heading(frame.run, waitingTitle(clients), worst, describeWaiting(frame.run, worst));
+  const most = (/** @type {FlowClient} */ client) => mostWaiting(client, clients.length === 1);
+  const chart = addCountChart(frame, clients, { id: "waiting", title, height: HEIGHT, most });
   if (clients.length > 1) {
     drawClients(chart, clients, {
       shape: "curve",
-      meaning: `the total of a ${worst.kind}`,
-      lines: client => [client.waiting.map(sample => [sample[0], totalWaiting(sample)])],
-      figures: describeWaiting,
+      meaning: worst.kind === "group" ? "the lag of a group" : "the records that wait in a producer",
+      lines: client => [waitingLine(client)],
+      figures: client => describeWaiting(frame.run, client),
     });
     return;
   }
@@ -236,14 +239,14 @@ export function drawCommittedLagChart(frame, clients) {
     most: (client, other) => maxOf(lagLines(other, client).flat().map(point => point[1])),
   });
   if (clients.length > 1) {
-    drawClients(chart, clients, { shape: "curve", meaning: "the lag that Kafka's tools report", lines, figures });
-    if (clients.some(client => lines(client).length > 1)) chart.addKey("", "In a gap, the lag is unknown.");
+    drawClients(chart, clients, { shape: "curve", meaning: "the committed lag", lines, figures });
+    if (clients.some(client => lines(client).length > 1)) chart.addKey("", "In a gap, the committed lag is unknown.");
     return;
   }
   chart.draw("curve consumer-lag", lines(worst));
   chart.addKey("curve consumer-lag", isShare ? "share group lag" : "committed lag (falls at each commit)");
   const unlabelled = new Set();
   for (const [from, to, reason] of worst.lag_gaps ?? [])
-    if (to > range[0] && from < range[1] && !chart.annotate("lag unknown: " + reason, from, to, 16)) unlabelled.add(reason);
-  if (unlabelled.size) chart.addKey("", `gaps in the lag: ${[...unlabelled].join(", ")}`);
+    if (to > range[0] && from < range[1] && !chart.annotate("unknown: " + reason, from, to, 16)) unlabelled.add(reason);
+  if (unlabelled.size) chart.addKey("", `gaps in the committed lag: ${[...unlabelled].join(", ")}`);
 }

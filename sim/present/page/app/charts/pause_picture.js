@@ -179,7 +179,7 @@ export function drawPausePicture(root, blocks, space) {
   picture.style.setProperty("--columns", `${FIGURES_WIDTH * unit}px ${width * unit}px 1fr`);
   const [, causes, sumTitle] = addLine(picture, "pause-head");
   drawEntries(causes, shared, x, end);
-  make(sumTitle, "b", "", "Sum of all pauses");
+  make(sumTitle, "b", "", "Partition pauses, sum");
   const largest = maxOf(blocks.map(block => block.chart.sum_s));
   for (const block of blocks) {
     const { chart, titles, entries } = block, [figures, plot, total] = addLine(picture, "pause-block");

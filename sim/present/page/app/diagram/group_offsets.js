@@ -102,7 +102,7 @@ export function drawOffsetPointers(scene, pen, bar, lane, width) {
     const label = stack ? `${MARKS[mark].sign} ${mark}` : MARKS[mark].term;
     /** @type {Span[]} */
     const spans = [{ text: `${label} ${countText(offset)}`, size: 13, fact: `${mark} ${lane}` }];
-    if (lag > 0) spans.push({ text: `(consumer lag ${countText(lag)})`, short: "", size: 13, colour: "soft" });
+    if (lag > 0) spans.push({ text: `(committed lag ${countText(lag)})`, short: "", size: 13, colour: "soft" });
     scene.symbols.add(mark);
     // A phone has no space for a label beside its offset.
     if (stack) {

@@ -1,5 +1,6 @@
 // The course of `kafkasim learn` in the playground. Each picture and each answer comes from a run of the engine.
 import { addButton, make } from "../common/dom.js";
+import { runOfEntry } from "../model/outcome.js";
 import { FirstScreen } from "../screen/first_screen.js";
 import { CourseRecords } from "./course_records.js";
 import { openFaultMenu } from "./fault_menu.js";
@@ -206,9 +207,9 @@ export class CoursePanel {
     const request = ++this.requests;
     const response = await this.engine.send(this.requestOf(this.specOf(variant)));
     if (request !== this.requests) return null;
-    const run = response?.page?.runs[0]?.run;
-    if (!run) make(this.texts, "p", "", engineError(response));
-    return run ? { ...run, label: "" } : null;
+    const entry = response?.page?.runs[0];
+    if (!entry) make(this.texts, "p", "", engineError(response));
+    return entry ? { ...runOfEntry(entry), label: "" } : null;
   }
 
   /** @param {number} index @param {CoursePanel["visit"]} [visit] */

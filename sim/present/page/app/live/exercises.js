@@ -1,5 +1,6 @@
 // The exercises of `kafkasim exercise` in the playground. The engine reads the ticket and judges each attempt.
 import { addButton, make } from "../common/dom.js";
+import { runOfEntry } from "../model/outcome.js";
 import { FirstScreen } from "../screen/first_screen.js";
 import { ExerciseMenu, isSettingOf, ownerName } from "./exercise_menu.js";
 import { budgetLabel, showExplanation, showVerdict } from "./exercise_verdict.js";
@@ -243,15 +244,15 @@ export class ExercisePanel {
     screen.root.setAttribute("aria-busy", "true");
     const request = { file, text, data: [], seed: String(seed), sets: ticket.sets, variant, run: true };
     const response = await this.engine.send(request);
-    const run = response?.page?.runs[0]?.run;
+    const entry = response?.page?.runs[0];
     if (number !== this.replays) return;
-    if (!run) {
+    if (!entry) {
       screen.title.textContent = rejectionText(ticket) || errorText(response);
       return;
     }
     this.root.dataset.phase = "shown";
     screen.root.removeAttribute("aria-busy");
-    screen.show({ ...run, label: "" }, { title: `Fault ${variant}, seed ${seed}: ${description}` });
+    screen.show({ ...runOfEntry(entry), label: "" }, { title: `Fault ${variant}, seed ${seed}: ${description}` });
     if (!plays) return;
     screen.root.scrollIntoView({ block: "nearest" });
     screen.play();

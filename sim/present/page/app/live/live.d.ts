@@ -42,8 +42,8 @@ interface MenuSetting {
   choices: { text: string; isCurrent: boolean; change: Change }[];
 }
 
-/** The summary's table before and after a change. A row is [section, label, before, after]. */
-interface Comparison { traffic: [number, number]; rows: [string, string, string, string][] }
+/** The summary's table before and after a change. A row is [section, label, before, after, has changed]. */
+interface Comparison { traffic: [number, number]; trend: Trend; rows: [string, string, string, string, boolean][] }
 
 /** A cluster with which the playground can start. */
 interface StartCluster extends Lesson { label: string; hint: string }

@@ -1,4 +1,5 @@
 // Connects the report with the engine, the editor and the history of its scenario.
+import { runOfEntry } from "../model/outcome.js";
 import { EditorPanel } from "./editor_panel.js";
 import { EngineClient } from "./engine.js";
 import { Playground } from "./playground.js";
@@ -180,7 +181,7 @@ export class RerunController {
     this.panel.showResponse(response);
     if (!response?.page) return false;
     const { command } = response.page;
-    const runs = response.page.runs.map(({ label, run }) => ({ ...run, label }));
+    const runs = response.page.runs.map(runOfEntry);
     const changed = this.left.get(lesson);
     const previous = changed?.spec ? { version: changed, run: changed.runs[0], t: 0, change: "Start again" }
       : changed?.previous;

@@ -1,4 +1,5 @@
 // Turns the user's changes into settings and requests for the engine. It uses no DOM.
+import { runOfEntry } from "../model/outcome.js";
 import { totalCount } from "../model/state.js";
 
 /** The traffic continues this long after a new entry. It exceeds the default session timeout of a consumer. */
@@ -50,8 +51,9 @@ export function setOption([path, value]) {
  * A run of a changed scenario. After clicks, it lacks the statements of the author, which describe another run.
  * @param {PageData["runs"][0]} entry @param {string} change @param {boolean} clicked @returns {Run}
  */
-export function asChangedRun({ label, run, comparison }, change, clicked) {
-  const changed = { ...run, label, title: run.scenario, comparison: comparison && { ...comparison, change } };
+export function asChangedRun(entry, change, clicked) {
+  const comparison = entry.comparison && { ...entry.comparison, change };
+  const changed = { ...runOfEntry(entry), title: entry.run.scenario, comparison };
   if (!clicked) return changed;
   const title = "Your scenario";
   const statements = { about: "", expectations: [], asked: undefined, step: undefined };

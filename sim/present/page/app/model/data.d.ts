@@ -137,6 +137,8 @@ interface FlowClient {
   start_up_end_s?: number; max_lag?: number | null;
   /** The headings of the charts, and the number in the second one. Absent in data of earlier releases. */
   latency_figure?: string; waiting_figure?: string; max_waiting?: number; is_processed_late?: boolean;
+  /** Absent in data of earlier releases, whose `waiting_figure` and `max_waiting` add these records to the lag. */
+  max_in_producer?: number; max_backlog?: number;
   /** Lines would jump between two populations of latencies. Absent in data of earlier releases, which gets dots. */
   dots?: boolean;
   /** From 1 to 6. Absent in data of earlier releases. */
@@ -208,7 +210,20 @@ interface Drawings {
   variant_settings: string; order: OrderExcerpt[]; pauses: PauseChart[]; groups: number;
 }
 
-interface Run {
+/** A row of the summary's table. `value` is "" if it is not measured. `harm` selects its cause, and can be "". */
+interface PageFigure { name: string; label: string; client: string; value: string; bad: boolean; harm: string }
+type Trend = "same" | "better" | "worse" | "mixed";
+/** The simulator compares the runs of a report. */
+interface RunFigures {
+  /** All runs have the same rows. */
+  figures: PageFigure[];
+  /** The indices of the figures that differ between the runs, the most serious one first. */
+  differing: number[];
+  /** By run: how that run differs from this one. */
+  changes: { trend: Trend; figures: { label: string; client: string; before: string; after: string }[] }[];
+}
+
+interface Run extends RunFigures {
   /** The rows of the summary for the groups of real applications. */
   real_groups?: { group: string; label: string; value: string; bad: boolean }[];
   label: string;
@@ -310,7 +325,9 @@ interface PageData {
   format: number;
   command: string;
   sources: { file: string; text: string }[];
-  runs: { label: string; run: Omit<Run, "label">; cures?: WhatIfResult[]; comparison?: Comparison }[];
+  runs: (RunFigures & {
+    label: string; run: Omit<Run, "label" | keyof RunFigures>; cures?: WhatIfResult[]; comparison?: Comparison;
+  })[];
 }
 
 /** The offset, the id of the record, its key, its value and its mark. */

@@ -99,13 +99,32 @@ export const needsDots = compared => compared.some(client => client.dots !== fal
  */
 export function lagMeaning(groups) {
   const steps = [...new Set(groups.map(({ until }) => until ?? "processed"))];
-  return `${groups.some(({ until }) => until) ? "in the log" : "sent"}, but not ${steps.join(" or not ")}`;
+  return `in the log, but not ${steps.join(" or not ")}`;
 }
 
-/** @param {number[]} sample of FlowClient.waiting */
-export const totalWaiting = sample => sum(sample.slice(1));
-/** @param {FlowClient} client */
-export const mostWaiting = client => maxOf(client.waiting.map(totalWaiting));
+/** Columns of FlowClient.waiting. */
+const IN_PRODUCER = 1, IN_LOG = 2;
+
+/**
+ * The lag of a group, or the records that wait in a producer, as [t, records]. No line adds the two.
+ * @param {FlowClient} client
+ */
+export const waitingLine = ({ kind, waiting }) =>
+  waiting.map(sample => [sample[0], sample[kind === "group" ? IN_LOG : IN_PRODUCER]]);
+
+/**
+ * The height of a client's stacked areas, or of its line if the chart has several clients.
+ * @param {FlowClient} client @param {boolean} isStacked
+ */
+export const mostWaiting = (client, isStacked = true) =>
+  maxOf(isStacked ? client.waiting.map(sample => sum(sample.slice(1))) : waitingLine(client).map(point => point[1]));
+
+/**
+ * Some records are always on their way from the producer. A title names them only if they are many beside the lag.
+ * @param {FlowClient} group
+ */
+export const waitsInProducer = group =>
+  maxOf(group.waiting.map(sample => sample[IN_PRODUCER])) > 20 + mostWaiting(group, false) / 20;
 /**
  * The highest latency of a first delivery after the start-up.
  * @param {FlowClient} client
@@ -144,13 +163,26 @@ export function describeLatency(run, client) {
 }
 
 /**
- * The peak of the records that wait. Lost and failed records do not count.
+ * The peak of a group's lag, or of the records that wait in a producer.
  * @param {FlowClient} client
  */
-export const peakWaiting = client => client.max_waiting ?? maxOf(client.waiting.map(sample => sample[1] + sample[2]));
+export const peakWaiting = client => client.max_backlog ?? mostWaiting(client, false);
 
-/** @param {FlowClient} client */
-export const describeWaiting = client => client.waiting_figure ?? `max ${formatCount(peakWaiting(client))}`;
+/**
+ * A figure of the summary with its label, or else "". A report of many groups has only their highest value.
+ * @param {Run} run @param {FlowClient} client @param {string[]} names
+ */
+function describeFigure(run, client, names) {
+  const figure = run.figures.find(({ name, client: own }) => names.includes(name) && own === client.name);
+  return figure?.value ? `${figure.label.replace(` (${client.name})`, "")}: ${figure.value}` : "";
+}
+
+/** @param {Run} run @param {FlowClient} client */
+export function describeWaiting(run, client) {
+  if (client.waiting_figure && client.max_in_producer !== undefined) return client.waiting_figure;
+  const name = client.kind === "group" ? "lag" : "waiting in the producer";
+  return describeFigure(run, client, ["peak_lag"]) || `${name}: up to ${formatCount(peakWaiting(client))}`;
+}
 
 /**
  * The peak of a group's committed lag, as in the summary.
@@ -159,5 +191,6 @@ export const describeWaiting = client => client.waiting_figure ?? `max ${formatC
 export function describeCommittedLag(run, client) {
   if (typeof client.max_lag !== "number") return "";
   const endsUnknown = client.lag_gaps?.some(([, to]) => to >= run.end);
-  return `max ${formatCount(client.max_lag)}${endsUnknown ? " or more" : ""}${afterStartUp(client)}`;
+  const figure = describeFigure(run, client, ["peak_committed_lag", "peak_share_lag"]);
+  return `${figure || `max ${formatCount(client.max_lag)}`}${endsUnknown ? " or more" : ""}${afterStartUp(client)}`;
 }

@@ -1,6 +1,13 @@
 // Compares the outcomes of runs.
-import { causeOf, causeOfProblem, totalCount, longestLsoStall, maxLatency, maxOf, sum } from "./state.js";
-import { formatCount, pluralize, formatDuration, sentence } from "./text.js";
+import { causeOf, causeOfProblem, totalCount, maxOf } from "./state.js";
+import { formatCount, sentence } from "./text.js";
+
+/**
+ * Joins the data of a run with what the report's document says about it.
+ * @param {PageData["runs"][0]} entry @returns {Run}
+ */
+export const runOfEntry = ({ run, label, cures, figures, differing, changes }) =>
+  ({ ...run, label, cures, figures, differing, changes });
 
 /**
  * The index of the run to show first, which has the problem with the highest rank. Data of earlier releases has no
@@ -40,41 +47,17 @@ export function formatDifferences(found) {
 }
 
 /**
- * The runs with the same timeline and different settings that had a better outcome.
+ * The best of the runs with the same timeline and other settings that the simulator has rated as better, and its
+ * changes.
  * @param {Run[]} runs @param {Run} run
  */
-export function betterRuns(runs, run) {
-  const timeline = String(run.settings.timeline);
-  return runs.filter(r => r !== run && String(r.settings.timeline) === timeline && settingDifferences(run, r).length
-    && !totalCount(r, "lost") && improvement(run, r));
+export function betterRun(runs, run) {
+  const changesTo = (/** @type {Run} */ from, /** @type {Run} */ to) => from.changes[runs.indexOf(to)];
+  const better = runs.filter(other => changesTo(run, other).trend === "better"
+    && String(other.settings.timeline) === String(run.settings.timeline) && settingDifferences(run, other).length);
+  const other = better.find(one => !better.some(rival => changesTo(one, rival).trend === "better")) ?? better[0];
+  return other && { other, figures: changesTo(run, other).figures };
 }
-
-/**
- * How another run did better, or null. `consumers` says that only the consumers benefit.
- * @param {Run} run @param {Run} other
- */
-export function improvement(run, other) {
-  const latency = maxLatency(other), unread = unreadRecords(run), stall = longestLsoStall(run);
-  if (totalCount(run, "lost")) return { consumers: false, text: `none lost, max latency ${formatDuration(latency)}` };
-  if (latency < maxLatency(run) / 2) return { consumers: false, text: `max latency ${formatDuration(latency)}` };
-  if (unread > 1000 && unreadRecords(other) < unread / 2) {
-    const text = `${pluralize(unreadRecords(other), "unread record")} instead of ${formatCount(unread)}`;
-    return { consumers: true, text };
-  }
-  if (stall > LONG_STALL && longestLsoStall(other) < stall / 2) {
-    const lengths = `${formatDuration(longestLsoStall(other))} instead of ${formatDuration(stall)}`;
-    return { consumers: true, text: `last stable offset stalls for ${lengths}` };
-  }
-  return null;
-}
-
-/**
- * The records that are unread at the end, over all groups.
- * @param {Run} run
- */
-const unreadRecords = run => sum(Object.values(run.delivery).map(d => d.unread));
-
-const LONG_STALL = 5;  // seconds: a notable stall of the last stable offset
 
 /**
  * Data of earlier releases has no list of problems. Its worst problem is the lost records, or else its first cause.

@@ -272,23 +272,6 @@ export function consumerProgress(run, groupName, partition, t) {
 export const consumes = (group, partition) => group.owners.some(o => o[2].includes(partition));
 
 /**
- * The longest pause of a group's partitions after its start-up. Data of earlier releases has it only among the causes.
- * @param {Run} run @param {string} group
- */
-export const longestPause = (run, group) =>
-    run.after_start_up?.[group]?.pause ?? run.delivery[group]?.pause ?? causeOf(run, 'pause', [group])?.amount ?? 0;
-
-/**
- * The records that a group committed but never processed. Data of earlier releases has them only among the causes.
- * @param {Run} run @param {string} group
- */
-export function unprocessed(run, group) {
-  const delivery = run.delivery[group];
-  if (!delivery) return 0;
-  return delivery.unprocessed ?? (delivery.skipped ? 0 : sum((run.causes || []).filter(c => c.harm === "skipped" && c.of === group).map(c => c.amount)));
-}
-
-/**
  * Whether a group uses isolation.level=read_committed.
  * @param {Run} run @param {string} group
  */
@@ -329,12 +312,6 @@ export function recordCounts(run, name, t) {
  * @param {Run} run @param {keyof Counts} key
  */
 export const totalCount = (run, key) => sum(Object.values(run.producers).map(producer => producer.counts[key] || 0));
-/**
- * The maximum produce latency over all producers.
- * @param {Run} run
- */
-export const maxLatency = run => maxOf(Object.values(run.producers).map(producer => producer.longest));
-
 /**
  * Whether a client is the named one or an instance of it, as checkout/2 is of checkout.
  * @param {string} client @param {string} name

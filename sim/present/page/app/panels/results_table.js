@@ -1,110 +1,117 @@
-// The table of final results. Each run has a column, whose header selects it. A single run has a column per producer.
+// The table of final results, with the figures of the summary. Each run has a column, whose header selects it.
 import { linkToCause } from "../common/cause_links.js";
 import { make } from "../common/dom.js";
-import { causeOf, longestLsoStall, longestPause, maxOf, timeToShow, sum, unprocessed } from "../model/state.js";
-import { formatCount, formatDuration } from "../model/text.js";
+import { causeOf, isInstanceOf, longestLsoStall, timeToShow } from "../model/state.js";
+import { formatDuration } from "../model/text.js";
 
-/** @typedef {{run: Run, index: number, names: string[], title: string}} Column */
 /** @typedef {{chosen: number, sideBySide: boolean}} Choice */
 /** @typedef {{choose: (index: number) => void, goTo: (index: number, t: number) => void}} Callbacks */
+/** @typedef {Partial<PageFigure> & {value: string}} ResultCell */
+/** @typedef {{label: string, cells: ResultCell[], isText?: boolean}} ResultRow It has a cell for each run. */
+
+/**
+ * The times at which the records of a figure were harmed, as far as the data has them.
+ * @param {Run} run @param {ResultCell} figure @returns {number[]}
+ */
+function harmTimes(run, { name, client }) {
+  const isOwn = (/** @type {{who: string}} */ { who }) => !client || isInstanceOf(who, client);
+  const strays = (/** @type {string} */ kind) => run.strays.filter(s => s.kind === kind && isOwn(s)).map(s => s.t);
+  const inputs = (/** @type {number} */ outputs) => Object.entries(run.effects ?? {}).filter(([who]) => isOwn({ who }))
+    .flatMap(([, { harmed = [] }]) => harmed).flatMap(h => h.outputs === outputs && h.t !== null ? [h.t] : []);
+  if (name === "duplicated") return strays("stored twice");
+  if (name === "reordered") return strays("out of order");
+  if (name === "twice") return inputs(2);
+  if (name === "missing") return inputs(0);
+  const losses = name === "lost" ? run.lost.filter(isOwn) : [], stored = losses.filter(loss => loss.broker !== null);
+  return (stored.length ? stored : losses).map(loss => loss.gone);
+}
+
+/**
+ * The figures of real groups that the list lacks, such as those that are not measured.
+ * @param {Run[]} runs @returns {ResultRow[]}
+ */
+function realGroupRows(runs) {
+  const missing = runs.flatMap(run => run.real_groups ?? []).filter(({ group, label }) =>
+    !runs[0].figures.some(figure => figure.client === group && figure.label.startsWith(label)));
+  return [...new Map(missing.map(row => [`${row.label} (${row.group})`, row]))].map(([label, row]) => ({
+    label,
+    cells: runs.map(run => run.real_groups?.find(own => own.group === row.group && own.label === row.label)
+      ?? { value: "" }),
+  }));
+}
+
+/** @param {Run[]} runs @returns {ResultRow[]} */
+function stallRows(runs) {
+  return [...new Set(runs.flatMap(run => Object.keys(run.delivery)))].flatMap(client => {
+    const stalls = runs.map(run => longestLsoStall(run, [client]));
+    const cells = stalls.map(stall => ({ value: stall ? formatDuration(stall) : "", client, harm: "outage" }));
+    return stalls.some(stall => stall > 1) ? [{ label: `last stable offset stalled (${client})`, cells }] : [];
+  });
+}
+
+/**
+ * The input records of each pipeline that have several outputs or none.
+ * @param {Run[]} runs @returns {ResultRow[]}
+ */
+function affectedInputRows(runs) {
+  const pipelines = [...new Set(runs.flatMap(run => Object.keys(run.effects ?? {})))];
+  return pipelines.flatMap(pipeline => [2, 0].flatMap(outputs => {
+    const cells = runs.map(run => ({
+      value: (run.effects?.[pipeline]?.harmed ?? []).filter(inputs => inputs.outputs === outputs)
+        .map(({ places, blow }) =>
+          places.slice(0, 3).join(", ") + (places.length > 3 ? " and others" : "") + (blow ? `: ${blow}` : ""))
+        .join("; "),
+    }));
+    const label = `records with ${outputs ? "duplicate" : "missing"} output (${pipeline})`;
+    return cells.some(cell => cell.value) ? [{ label, cells, isText: true }] : [];
+  }));
+}
+
+/**
+ * A value leads to its cause, or else to the time of the harm.
+ * @param {HTMLElement} row @param {Run} run @param {number} index @param {ResultCell} figure
+ * @param {Callbacks["goTo"]} goTo
+ */
+function addResultCell(row, run, index, figure, goTo) {
+  const { value, bad, harm, client } = figure, cell = make(row, "td", bad ? "bad" : "");
+  const cause = harm && value ? causeOf(run, harm, client ? [client] : undefined) : undefined;
+  const t = Math.min(...bad ? harmTimes(run, figure) : []);
+  if (!cause && t === Infinity) {
+    cell.textContent = value;
+    return;
+  }
+  const button = make(cell, "button", "figure", value);
+  button.dataset.at = String(index);
+  if (cause) {
+    button.title = `Why? ${cause.says[0]}`;
+    linkToCause(button, run, cause, timeToShow(run, cause));
+  } else {
+    button.title = `Go to ${formatDuration(t)}`;
+    button.onclick = () => goTo(index, t);
+  }
+}
 
 /** @param {HTMLElement} root @param {Run[]} runs @param {Choice} choice @param {Callbacks} callbacks */
 export function showResultsTable(root, runs, choice, callbacks) {
   root.textContent = "";
-  const several = runs.length > 1, table = make(root, "table"), head = make(table, "tr");
-  /** @type {Column[]} */
-  const columns = several ? runs.map((run, index) => ({ run, index, names: Object.keys(run.producers), title: run.label }))
-    : Object.keys(runs[0].producers).slice(0, 6).map(name => ({ run: runs[0], index: 0, names: [name], title: name }));
-  const hasProducers = columns.some(column => column.names.length);
-  if (!columns.length) columns.push({ run: runs[0], index: 0, names: [], title: "" });  // the run has no producer
-  make(head, "td", "", "At the end");
-  for (const column of columns) {
-    const cell = make(head, "th");
-    cell.scope = "col";
-    if (!several) { cell.textContent = column.title; continue; }
-    const button = make(cell, "button", "variant", column.title);
-    button.setAttribute("aria-pressed", String(!choice.sideBySide && column.index === choice.chosen));
-    button.title = `Show this run (${column.index + 1})`;
-    button.dataset.at = String(column.index);
-    button.onclick = () => callbacks.choose(column.index);
-  }
-  /**
-   * @param {string} title @param {(c: Column) => number | string} value
-   * @param {(c: Column) => number | undefined} [timeOf] If present, a value above 0 is a problem that occurs at this time.
-   * @param {string} [harm] The kind of problem, as in `causes`. @param {string} [group] The group or pipeline that the row is about.
-   */
-  const addRow = (title, value, timeOf, harm, group) => {
-    const row = make(table, "tr");
-    make(row, "th", "", title).scope = "row";
-    for (const column of group && !several ? columns.slice(0, 1) : columns) {  // a group consumes the records of all producers
-      const cellValue = value(column), bad = !!timeOf && cellValue > 0, cell = make(row, "td", bad ? "bad" : "");
-      if (group && !several) cell.colSpan = columns.length;
-      const text = typeof cellValue === "number" ? formatCount(cellValue) : cellValue, t = bad && timeOf ? timeOf(column) : undefined;
-      const cause = harm && text && text !== "0" ? causeOf(column.run, harm, group ? [group] : column.names) : undefined;
-      if (t === undefined && !cause) { cell.textContent = text; continue; }
-      const button = make(cell, "button", "figure", text);
-      button.dataset.at = String(column.index);
-      if (cause) {
-        button.title = `Why? ${cause.says[0]}`;
-        linkToCause(button, column.run, cause, timeToShow(column.run, cause));
-      } else if (t !== undefined) {
-        button.title = `Go to ${formatDuration(t)}`;
-        button.onclick = () => callbacks.goTo(column.index, t);
-      }
-    }
-    return row;
-  };
-  const counts = (/** @type {keyof Counts} */ key) => (/** @type {Column} */ column) => sum(column.names.map(n => column.run.producers[n].counts[key] || 0));
-  const earliest = (/** @type {number[]} */ times) => times.length ? Math.min(...times) : undefined;
-  const firstMisplaced = (/** @type {string} */ kind) => (/** @type {Column} */ column) => earliest(column.run.strays.filter(s => s.kind === kind && column.names.includes(s.who)).map(s => s.t));
-  if (hasProducers) {
-    addRow("Acknowledged", counts("acked"));
-    addRow("Lost", counts("lost"), column => {
-      const losses = column.run.lost.filter(l => column.names.includes(l.who)), stored = losses.filter(l => l.broker !== null);
-      return earliest((stored.length ? stored : losses).map(l => l.gone));
-    }, "lost");
-  }
-  /** @type {[keyof Counts, string, ((c: Column) => number | undefined)][]} */
-  const rows = [["duplicated", "Duplicated", firstMisplaced("stored twice")],
-    ["reordered", "Reordered", firstMisplaced("out of order")],
-    ["reordered_by_key", "Reordered within a key", () => undefined],
-    ["split_keys", "Keys in several partitions", () => undefined], ["failed", "Failed", () => undefined]];
-  for (const [key, title, timeOf] of rows) if (columns.some(column => counts(key)(column) > 0)) addRow(title, counts(key), timeOf, key === "reordered_by_key" ? "reordered" : key);
-  const maxLatency = (/** @type {Column} */ { names, run }) => maxOf(names.map(n => run.producers[n].longest));
-  if (hasProducers)
-    addRow("Max latency", column => maxLatency(column) ? formatDuration(maxLatency(column)) : "", undefined, "outage");
-  for (const group of new Set(runs.flatMap(r => Object.keys(r.delivery)))) {
-    for (const [key, title, harm] of /** @type {["redelivered" | "skipped" | "unread", string, string][]} */ ([["redelivered", "redelivered", "duplicated"], ["skipped", "skipped", "skipped"], ["unread", "unread", "lag"]]))
-      if (runs.some(r => r.delivery[group] && r.delivery[group][key]))
-        addRow(`${group}: ${title}`, column => column.run.delivery[group] ? column.run.delivery[group][key] : "", key === "unread" ? undefined : () => undefined, harm, group);
-    if (runs.some(r => r.delivery[group]?.out_of_key_order))
-      addRow(`${group}: processed out of key order`, column => column.run.delivery[group]?.out_of_key_order ?? "", () => undefined, "reordered", group);
-    if (runs.some(r => unprocessed(r, group))) addRow(`${group}: committed, not processed`, column => unprocessed(column.run, group), () => undefined, "skipped", group);
-    const omitsStartUp = runs.some(r => longestPause(r, group) < (r.delivery[group]?.pause ?? 0));
-    /** @type {[string, string, (run: Run) => number][]} */
-    const times = [
-      ['last stable offset stalled', 'outage', r => longestLsoStall(r, [group])],
-      [omitsStartUp ? 'longest pause after start-up' : 'longest pause', 'pause', r => longestPause(r, group)]
-    ];
-    for (const [title, harm, length] of times)
-      if (runs.some(r => length(r) > 1)) addRow(`${group}: ${title}`, column => length(column.run) ? formatDuration(length(column.run)) : "", undefined, harm, group);
-  }
-  const realRows = new Map(runs.flatMap(r => r.real_groups ?? []).map(row => [`${row.group}: ${row.label}`, row.group]));
-  for (const [title, group] of realRows) {
-    const rowOf = (/** @type {Run} */ run) => run.real_groups?.find(row => `${row.group}: ${row.label}` === title);
-    const cells = addRow(title, column => rowOf(column.run)?.value ?? "", undefined, undefined, group).querySelectorAll("td");
-    cells.forEach((cell, i) => cell.classList.toggle("bad", Boolean(rowOf(columns[i].run)?.bad)));
-  }
-  for (const pipeline of new Set(runs.flatMap(r => Object.keys(r.effects || {})))) {
-    const effects = (/** @type {Column} */ column) => (column.run.effects || {})[pipeline];
-    addRow(`${pipeline}: processed once`, column => effects(column) ? effects(column).once : "", undefined, undefined, pipeline);
-    for (const [key, title, outputs] of /** @type {["twice" | "missing", string, number][]} */ ([["twice", "processed more than once", 2], ["missing", "missing", 0]])) {
-      const affected = (/** @type {Column} */ column) => (effects(column) && effects(column).harmed || []).filter(h => h.outputs === outputs);
-      addRow(`${pipeline}: ${title}`, column => effects(column) ? effects(column)[key] : "", column => earliest(affected(column).flatMap(h => h.t === null ? [] : [h.t])), undefined, pipeline);
-      if (runs.some(r => r.effects && r.effects[pipeline] && r.effects[pipeline][key]))
-        addRow("Affected records", column => affected(column).map(h => h.places.slice(0, 3).join(", ")
-          + (h.places.length > 3 ? " and others" : "") + (h.blow ? `: ${h.blow}` : "")).join("; "),
-        undefined, undefined, pipeline).className = "words";
-    }
+  const table = make(root, "table"), head = make(table, "tr");
+  make(head, "td", "", "Measurements");
+  runs.forEach((run, index) => {
+    const cell = make(head, runs.length > 1 ? "th" : "td");
+    if (runs.length === 1) return;
+    cell.setAttribute("scope", "col");
+    const button = make(cell, "button", "variant", run.label);
+    button.setAttribute("aria-pressed", String(!choice.sideBySide && index === choice.chosen));
+    button.title = `Show this run (${index + 1})`;
+    button.dataset.at = String(index);
+    button.onclick = () => callbacks.choose(index);
+  });
+  /** @type {ResultRow[]} */
+  const figures = runs[0].figures.map(({ label }, i) => ({ label, cells: runs.map(run => run.figures[i]) }));
+  const rows = [...figures, ...realGroupRows(runs), ...stallRows(runs), ...affectedInputRows(runs)];
+  for (const { label, cells, isText } of rows) {
+    const row = make(table, "tr", isText ? "words" : "");
+    make(row, "th", "", label).scope = "row";
+    cells.forEach((cell, index) => addResultCell(row, runs[index], index, cell, callbacks.goTo));
   }
 }

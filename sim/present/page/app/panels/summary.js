@@ -1,18 +1,18 @@
 // A short summary for a chat: the problem, its cause, a setting that avoids it, and the command that reproduces it.
 import { copyButton, make } from "../common/dom.js";
-import { betterRuns, settingDifferences, improvement, worstProblem } from "../model/outcome.js";
+import { betterRun, settingDifferences, worstProblem } from "../model/outcome.js";
 import { formatOffsets } from "./lost_records.js";
-import { totalCount, maxLatency, timeToShow } from "../model/state.js";
-import { formatCount, joinWithAnd, pluralize, formatDuration } from "../model/text.js";
+import { timeToShow } from "../model/state.js";
+import { joinWithAnd, pluralize, formatDuration } from "../model/text.js";
 
 /**
  * The content of the summary.
  * @param {PageData} data @param {Run[]} runs @param {Run} run
  */
 function summaryOf(data, runs, run) {
-  const lost = totalCount(run, "lost"), other = betterRuns(runs, run)[0], changes = other ? settingDifferences(run, other) : [];
-  const worst = worstProblem(run), cause = worst?.cause, benefit = other && improvement(run, other);
-  const head = worst ? worst.text.slice(0, -1) : `No acknowledged record is lost. The max produce latency is ${formatDuration(maxLatency(run))}`;
+  const better = betterRun(runs, run), changes = better ? settingDifferences(run, better.other) : [];
+  const worst = worstProblem(run), cause = worst?.cause;
+  const head = worst ? worst.text.slice(0, -1) : "No acknowledged record is lost";
   /** @type {[string, string][]} */
   const rows = [];
   const faults = run.story.filter(l => l.kind === "fault" && !l.lesser).slice(0, 3).map(l => `${l.text}${l.why ? ` (${l.why})` : ""} at ${formatDuration(l.t)}`);
@@ -25,13 +25,13 @@ function summaryOf(data, runs, run) {
     rows.push(["Lost at", formatDuration(loss.gone)]);
   }
   if (cause) rows.push(["Cause", cause.says.join(" ")]);
-  for (const [group, { redelivered, skipped }] of Object.entries(run.delivery)) {
-    const counts = Object.entries({ redelivered, skipped }).filter(([, count]) => count);
-    if (counts.length) rows.push([`Group ${group}`, counts.map(([word, n]) => `${formatCount(n)} ${word}`).join(", ")]);
+  const harms = run.figures.filter(figure => figure.bad).map(({ label, value }) => `${label}: ${value}`);
+  if (harms.length) rows.push(["Records", harms.join("; ")]);
+  if (better) {
+    const told = better.figures.map(({ label, client, before, after }) =>
+      `${label}${client && ` (${client})`}: ${after} instead of ${before}`);
+    rows.push(["With the change", told.join("; ")]);
   }
-  if (benefit && benefit.consumers) rows.push(["With the change", benefit.text]);
-  else if (other) rows.push(["With the change", `max latency ${formatDuration(maxLatency(other))}`
-    + ` instead of ${formatDuration(maxLatency(run))}${lost ? ", no records lost" : ""}`]);
   rows.push(["Reproduce", `${data.command || "kafkasim"}, fingerprint ${run.fingerprint}`]);
   return { head, bad: !!worst, changes, rows, at: (cause && timeToShow(run, cause)) ?? (run.faults.length ? run.faults[0].start : run.end / 2) };
 }

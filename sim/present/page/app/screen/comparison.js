@@ -1,8 +1,7 @@
 // The table of the last step. It compares the variants, or a changed run with the run before the change.
 import { make } from "../common/dom.js";
 import { worstProblem } from "../model/outcome.js";
-import { maxLatency, totalCount } from "../model/state.js";
-import { formatCount, formatDuration, formatLatency, keepUnitsAttached } from "../model/text.js";
+import { formatCount, formatDuration, keepUnitsAttached } from "../model/text.js";
 
 /** @typedef {{label: string, values: string[], isText?: boolean}} FigureColumn It has a value for each run. */
 
@@ -35,31 +34,20 @@ function shownColumns(runs) {
   return columns;
 }
 
-/** @param {Run[]} runs @returns {FigureColumn[]} */
-function standardColumns(runs) {
-  const latencies = runs.map(run => maxLatency(run) ? formatLatency(maxLatency(run)) : "");
-  return [
-    { label: "lost", values: runs.map(run => formatCount(totalCount(run, "lost"))) },
-    { label: "max produce latency", values: latencies },
-  ].filter(column => new Set(column.values).size > 1);
-}
+/**
+ * The most serious figures that differ between the runs.
+ * @param {Run[]} runs @returns {FigureColumn[]}
+ */
+const differingColumns = runs => runs[0].differing.slice(0, MAX_FIGURES_WITH_PROBLEM)
+  .map(i => ({ label: runs[0].figures[i].label, values: runs.map(run => run.figures[i].value) }));
 
 /** @param {Run[]} runs */
 function columnsOf(runs) {
   const shown = shownColumns(runs);
-  const columns = shown.length ? shown : standardColumns(runs);
+  const columns = shown.length ? shown : differingColumns(runs);
   const problems = runs.map(run => worstProblem(run)?.text ?? (run.problems ? "none" : ""));
   if (columns.length > MAX_FIGURES_WITH_PROBLEM || new Set(problems).size === 1) return columns;
   return [...columns, { label: "worst problem", values: problems, isText: true }];
-}
-
-/**
- * Times of some milliseconds vary a little with any change, so they must differ by a tenth.
- * @param {Comparison["rows"][0]} row
- */
-function isChanged([, , before, after]) {
-  const [a, b] = [before, after].map(text => Number(text.match(/^([\d.]+) ms$/)?.[1]));
-  return before !== after && !(Math.abs(a - b) < a / 10);
 }
 
 /**
@@ -79,10 +67,10 @@ function showBeforeAndAfter(root, { change, traffic }, rows, remark) {
     const head = make(table, "tr");
     make(head, "td");
     for (const label of ["before", "after"]) make(head, "th", "", label).scope = "col";
-    for (const row of rows.slice(first, first + size)) {
-      const line = make(table, "tr", isChanged(row) ? "is-changed" : "");
-      make(line, "th", "is-text", row[1]).scope = "row";
-      for (const value of row.slice(2)) make(line, "td", "", keepUnitsAttached(value));
+    for (const [, label, earlier, later, hasChanged] of rows.slice(first, first + size)) {
+      const line = make(table, "tr", hasChanged ? "is-changed" : "");
+      make(line, "th", "is-text", label).scope = "row";
+      for (const value of [earlier, later]) make(line, "td", "", keepUnitsAttached(value));
     }
   }
 }
@@ -93,7 +81,7 @@ function showBeforeAndAfter(root, { change, traffic }, rows, remark) {
  */
 export function showChangedRows(root, { comparison }) {
   if (!comparison) return;
-  const rows = comparison.rows.filter(isChanged);
+  const rows = comparison.rows.filter(([, , , , hasChanged]) => hasChanged);
   showBeforeAndAfter(root, comparison, rows, rows.length ? "These figures differ:" : "No figure differs notably.");
 }
 

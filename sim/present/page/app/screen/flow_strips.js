@@ -2,7 +2,7 @@
 import { MAX, MEDIAN, latencyDots, latencyLines, startUpEnd, waitingAreas } from "../charts/flow_charts.js";
 import { make, setText } from "../common/dom.js";
 import { NEVER, clientCount, colourOf, counterparts, flowViews, isNever } from "../model/flow.js";
-import { lagMeaning, mostWaiting, needsDots, totalWaiting } from "../model/flow.js";
+import { lagMeaning, mostWaiting, needsDots, waitingLine, waitsInProducer } from "../model/flow.js";
 import { maxOf } from "../model/state.js";
 import { formatCount, formatLatency } from "../model/text.js";
 import { Strip, addKey } from "./strip.js";
@@ -17,8 +17,6 @@ const MIN_TOP = 0.1;
 const SLOWEST_ARRIVED = 6;
 /** @type {Record<string, number>} The columns of FlowClient.waiting whose records the group will never process. */
 const FINAL_COLUMNS = { skipped: 3, failed: 4, lost: 5 };
-/** Some records are always on their way from the producer. Up to this share, the total is still called lag. */
-const IN_PRODUCER = 1, MINOR_SHARE = 0.1;
 
 /**
  * Removes what is not known at a time: later samples, and the outcomes of records that are still in flight.
@@ -63,14 +61,15 @@ function latencyAt(client, t) {
 const keyLabel = label => ({ lost: "lost by the end", missing: "never arrives" })[label] ?? label;
 
 /**
- * The title and the meaning of the strip of some groups. Only records that wait in the log are lag.
- * @param {FlowClient[]} groups @param {number} most The highest total.
+ * The title and the meaning of the strip of some groups. Only a single group has areas beside its lag.
+ * @param {FlowClient[]} groups
  */
-function groupHeading(groups, most) {
+function groupHeading(groups) {
+  if (groups.length > 1) return ["Lag", lagMeaning(groups)];
   const peak = (/** @type {number} */ column) => maxOf(groups.flatMap(({ waiting }) => waiting.map(s => s[column])));
   const ends = Object.keys(FINAL_COLUMNS).filter(name => peak(FINAL_COLUMNS[name]) > 0);
   if (ends.length) return ["Records", ends.length > 1 ? "waiting or missing" : `waiting or ${ends[0]}`];
-  return [peak(IN_PRODUCER) > most * MINOR_SHARE ? "Records" : "Lag", lagMeaning(groups)];
+  return waitsInProducer(groups[0]) ? ["Records", "lag, or waiting in the producer"] : ["Lag", lagMeaning(groups)];
 }
 
 export class FlowStrips {
@@ -116,23 +115,22 @@ export class FlowStrips {
   }
 
   drawLag() {
-    const { run, clients } = this;
-    const most = maxOf([5, ...this.compared.map(mostWaiting)]);
+    const { clients } = this, isStacked = clients.length === 1;
+    const most = maxOf([5, ...this.compared.map(client => mostWaiting(client, isStacked))]);
     const y = d3.scaleLinear().domain([0, most]).nice();
-    const hasLoss = clients.some(client => client.marks.some(mark => mark.kind === "lost"));
-    const [title, meaning] = !run.flow ? ["Lag", "unprocessed in the log"]
-      : this.showsGroups ? groupHeading(clients, most)
-        : ["Records", hasLoss ? "not acknowledged, or lost" : "sent, but not acknowledged"];
+    const hasLoss = isStacked && clients.some(client => client.marks.some(mark => mark.kind === "lost"));
+    const [title, meaning] = this.showsGroups ? groupHeading(clients)
+      : ["Records", hasLoss ? "not acknowledged, or lost" : "sent, but not acknowledged"];
     const strip = this.addStrip(title, meaning, formatCount(y.domain()[1]));
-    if (clients.length === 1) this.drawPlaces(strip, y);
-    else this.drawTotals(strip, y);
+    if (isStacked) this.drawPlaces(strip, y);
+    else this.drawLines(strip, y);
   }
 
   /** @param {Strip} strip @param {Scale} y */
-  drawTotals(strip, y) {
+  drawLines(strip, y) {
     for (const client of this.clients) {
       const style = "curve " + this.colourOf(client);
-      strip.draw(style, [client.waiting.map(sample => [sample[0], totalWaiting(sample)])], y);
+      strip.draw(style, [waitingLine(client)], y);
       strip.addFigure(style, client.name);
     }
   }
