@@ -139,6 +139,7 @@ kafkasim_test(course ${python} ${here}/docs/course.py ${program})
 kafkasim_test(monitoring ${python} ${here}/monitoring/check.py ${program})
 file(GLOB verdict_cases ${here}/verdicts/cases/*.yaml)
 kafkasim_test(verdicts ${python} ${here}/verdicts/check --program ${program} ${verdict_cases})
+kafkasim_test(same_figures ${python} ${here}/figures/check ${program} --seeds 1..2)
 kafkasim_test(recount ${python} ${here}/recount/check ${program} --seeds 1..3)
 kafkasim_test(reality ${python} ${here}/reality/compare.py --check leader-crash.acks-1.01 --program ${program})
 kafkasim_test(recorded_lessons ${python} ${here}/reality/lessons.py --check tests/reality/recorded/readme-example.yaml

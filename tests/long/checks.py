@@ -155,6 +155,8 @@ def fuzzer(target: str) -> Check:
 ROTATION = [
     random_scenarios("chaos", "random scenarios keep the invariants and settle", 40, "--lag"),
     random_scenarios("deliveries", "the figures of consumers equal those of plain lists", 100, "--deliveries"),
+    Check("figures", "each figure has the same label and value in every command",
+          lambda seed: script("tests/figures/check", "kafkasim", *seeds(5, seed))),
     Check("recount", "a script counts the same skipped, lost and repeated records from the event trace",
           lambda seed: script("tests/recount/check", "kafkasim", *seeds(20, seed))),
     random_scenarios("explanations", "the findings of random scenarios with one feature", 16, *EXPLAIN),

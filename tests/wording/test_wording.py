@@ -35,11 +35,11 @@ def differences(worded, bare, path=""):
     if LAYOUT.search(path):
         return
     if isinstance(worded, dict) and isinstance(bare, dict) and len(worded) == len(bare):
-        for (key, value), (bare_key, bare_value) in zip(worded.items(), bare.items()):
+        for (key, value), (bare_key, bare_value) in zip(worded.items(), bare.items(), strict=True):
             yield from differences(key, bare_key, path)
             yield from differences(value, bare_value, f"{path}/{key}")
     elif isinstance(worded, list) and isinstance(bare, list) and len(worded) == len(bare):
-        for index, pair in enumerate(zip(worded, bare)):
+        for index, pair in enumerate(zip(worded, bare, strict=True)):
             yield from differences(*pair, f"{path}/{index}")
     elif worded != bare and not (isinstance(worded, str) and isinstance(bare, str) and MESSAGE.search(bare)):
         yield f"{path}: {worded!r:.200} != {bare!r:.200}"
@@ -63,7 +63,7 @@ def drop_limited_curves(worded, bare):
         pages = worded[name], bare[name]
         curves = [{key: page.pop(key) for key in ("partitions", "groups", "producers")} for page in pages]
         if max(map(size_of, pages)) + max(map(size_of, curves)) < 0.97 * MAX_PAGE_BYTES:
-            for page, own in zip(pages, curves):
+            for page, own in zip(pages, curves, strict=True):
                 page.update(own)
 
 

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t kMaxTableBytes = std::size_t{8} << 20;
 
-// People add their own text to a Markdown file. This last line shows that nobody has.
+// People add their own text to a Markdown file. This last line shows that the file is unchanged.
 std::string markdown_trailer(std::string_view table) {
   return "\n<!-- kafkasim " + content_hash(table).substr(0, 8) + " -->\n";
 }

@@ -72,8 +72,8 @@ std::string cell_heading(const SweepDefinition& sweep, std::size_t cell) {
 
 class FigureSelector {
  public:
-  FigureSelector(const SweepDefinition& sweep, const SweepSummary& summary, bool all)
-      : sweep_{sweep}, summary_{summary}, all_{all} {}
+  FigureSelector(const SweepDefinition& sweep, const SweepSummary& summary, bool all_rows)
+      : sweep_{sweep}, summary_{summary}, all_{all_rows} {}
 
   FigureSelection select() {
     for (const FigureRow& row : figure_rows()) add_figure(row);
@@ -136,8 +136,8 @@ class FigureSelector {
 
 }  // namespace
 
-FigureSelection select_figures(const SweepDefinition& sweep, const SweepSummary& summary, bool all) {
-  return FigureSelector{sweep, summary, all}.select();
+FigureSelection select_figures(const SweepDefinition& sweep, const SweepSummary& summary, bool all_rows) {
+  return FigureSelector{sweep, summary, all_rows}.select();
 }
 
 bool has_own_table(const SweepMetric& metric, const SweepSummary& summary) {
@@ -197,7 +197,8 @@ PrintedTable table_of_means(const SweepDefinition& sweep, const SweepSummary& su
   return table;
 }
 
-PrintedTable exported_sweep_table(const SweepDefinition& sweep, const SweepSummary& summary, bool all, bool plain) {
+PrintedTable exported_sweep_table(const SweepDefinition& sweep, const SweepSummary& summary, bool all_rows,
+                                  bool plain) {
   std::vector<std::size_t> metrics;
   for (std::size_t i = 0; i < sweep.metrics.size(); ++i) {
     const SweepMetric& metric = sweep.metrics[i];
@@ -208,7 +209,7 @@ PrintedTable exported_sweep_table(const SweepDefinition& sweep, const SweepSumma
     if (const auto after = metric_after_start_up(sweep, summary, i)) metrics.push_back(*after);
     metrics.push_back(i);
   }
-  const FigureSelection figures = select_figures(sweep, summary, all || plain);
+  const FigureSelection figures = select_figures(sweep, summary, all_rows || plain);
   for (const std::size_t row : figures.rows) metrics.push_back(row);
   PrintedTable table = table_of_means(sweep, summary, metrics, plain);
   for (const std::string& note : figures.notes) table.notes.push_back(note);

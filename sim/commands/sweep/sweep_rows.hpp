@@ -16,8 +16,8 @@ struct FigureSelection {
 };
 
 /// The rows of the summary that differ between the cells or that count a harm. With `show`, they are the harms that
-/// differ and that no line of `show` has. With `all`, they are all rows that the summary has in some run.
-FigureSelection select_figures(const SweepDefinition& sweep, const SweepSummary& summary, bool all = false);
+/// differ and that no line of `show` has. With `all_rows`, they are all rows that the summary has in some run.
+FigureSelection select_figures(const SweepDefinition& sweep, const SweepSummary& summary, bool all_rows = false);
 
 /// The metrics that get a table of their own, which are usually the lines of `show`.
 bool has_own_table(const SweepMetric& metric, const SweepSummary& summary);
@@ -32,6 +32,6 @@ PrintedTable table_of_means(const SweepDefinition& sweep, const SweepSummary& su
                             const std::vector<std::size_t>& metrics, bool plain);
 
 /// The table of `--table`: the lines of `show`, the share of failed runs, and the figures.
-PrintedTable exported_sweep_table(const SweepDefinition& sweep, const SweepSummary& summary, bool all, bool plain);
+PrintedTable exported_sweep_table(const SweepDefinition& sweep, const SweepSummary& summary, bool all_rows, bool plain);
 
 }  // namespace kafkasim::sim

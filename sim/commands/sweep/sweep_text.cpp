@@ -196,7 +196,7 @@ std::string invalid_cells_text(const SweepDefinition& sweep, const Terminal& ter
 }
 
 std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& summary, const std::string& scenario,
-                            bool all, const Terminal& terminal) {
+                            bool all_rows, const Terminal& terminal) {
   const Style style{terminal.out_colours};
   std::string text, expectations;
   bool shows_difference = false, shows_start_up = false;
@@ -211,10 +211,10 @@ std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& su
     text += metric_text(sweep, summary, i, style, shows_difference);
   }
   bool shows_intervals = !text.empty();
-  FigureSelection figures = select_figures(sweep, summary, all);
+  FigureSelection figures = select_figures(sweep, summary, all_rows);
   const bool are_hidden_harms = !figures.rows.empty() && summary.summary_rows.empty();
   if (are_hidden_harms) text += "\n  " + style(Colour::yellow, "These harms differ too, and `show` lacks them:") + "\n";
-  if (all || summary.cells.size() > kMaxCellColumns) {
+  if (all_rows || summary.cells.size() > kMaxCellColumns) {
     for (const std::size_t row : figures.rows) text += metric_text(sweep, summary, row, style, shows_difference);
     shows_intervals = true;
   } else if (!figures.rows.empty()) {

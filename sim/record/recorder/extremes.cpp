@@ -36,25 +36,4 @@ void Extremes::end_intervals() {
   for (std::size_t column = 0; column < columns_.size(); ++column) end_interval(column);
 }
 
-std::string with_peaks(const char* file, const std::string& csv, std::string& extremes) {
-  Csv table = parse_csv(csv);
-  const Csv samples = table, peaks = parse_csv(extremes);
-  std::vector<std::size_t> next(table.names.size());  // by column: the first row that a later peak can belong to
-  for (std::size_t i = 0; i < peaks.rows.size() && !table.rows.empty(); ++i) {
-    const std::size_t column = peaks.text(i, 1) == file ? table.column(peaks.text(i, 2)) : std::string::npos;
-    if (column == std::string::npos) continue;
-    std::size_t& row = next[column];
-    while (row + 2 < table.rows.size() && table.number(row, 0) < peaks.number(i, 0)) ++row;
-    if (!(table.number(row, column) >= peaks.number(i, 3))) table.rows[row][column] = peaks.text(i, 3);
-  }
-  std::string text = csv.substr(0, csv.find('\n'));
-  for (std::size_t row = 0; row < table.rows.size(); ++row)
-    for (std::size_t column = 0; column < table.names.size(); ++column) {
-      (text += column == 0 ? '\n' : ',') += table.text(row, column);
-      if (const std::string& sample = samples.text(row, column); sample != table.text(row, column))
-        extremes += table.text(row, 0) + "," + file + "," + csv_field(table.names[column]) + "," + sample + "\n";
-    }
-  return text + "\n";
-}
-
 }  // namespace kafkasim::sim

@@ -39,9 +39,4 @@ class Extremes {
   std::string text_ = "time_s,file,column,value\n";
 };
 
-/// Returns the series `csv`, in which each sample is raised to the highest value that `extremes` has for its interval.
-/// The last sample stays the state at the end, so the one before it covers both intervals. Each replaced sample is
-/// appended to `extremes`, so that a plot can still draw the exact curve.
-std::string with_peaks(const char* file, const std::string& csv, std::string& extremes);
-
 }  // namespace kafkasim::sim

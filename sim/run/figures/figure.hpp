@@ -171,7 +171,7 @@ const FigureRow* figure_of_metric(std::string_view metric, ClientRole role = Cli
 
 /// The expression that gives the figure in `expect` and `show`, such as "outage(checkout)".
 std::string figure_call(Figure figure, std::string_view client);
-/// The same with a placeholder, such as "outage(PRODUCER)".
+/// That expression with a placeholder, such as "outage(PRODUCER)".
 std::string figure_usage(const FigureRow& row);
 
 /// An amount as the summary prints it, such as "3,993" or "9.8 s".

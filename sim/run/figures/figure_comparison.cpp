@@ -80,13 +80,20 @@ bool is_clearly_worse(SymptomKind kind, bool is_time, std::int64_t before, std::
 
 FigureComparison compare_figures(std::span<const FigureValue> before, std::span<const FigureValue> after) {
   std::vector<FigureChange> changes;
-  for (FigureChange& pair : paired_harms(before, after))
+  std::int64_t more_missing = 0;  // also a difference that may be chance
+  for (FigureChange& pair : paired_harms(before, after)) {
+    const FigureRow& row = row_of(pair.after.figure);
+    if (row.harm == Harm::records_missing && row.kind == RowKind::problem && row.is_problem())
+      more_missing += pair.after.amount - pair.before;
     if (differs_clearly(pair)) changes.push_back(std::move(pair));
+  }
   FigureComparison comparison{{}, trend_of_counts(changes, Harm::records_missing)};
   const bool loses_more = comparison.trend == Trend::worse;
   for (const Harm harm : {Harm::wrong_data, Harm::repeated_work})
     if (comparison.trend == Trend::same) comparison.trend = trend_of_counts(changes, harm);
   if (comparison.trend == Trend::same) comparison.trend = trend_of_waits(changes);
+  if (more_missing != 0 && comparison.trend == (more_missing > 0 ? Trend::better : Trend::worse))
+    comparison.trend = Trend::mixed;
   for (FigureChange& change : changes)
     if (!loses_more || change.is_worse() || harm_of(change) == Harm::records_missing)
       comparison.changes.push_back(std::move(change));

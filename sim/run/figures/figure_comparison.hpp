@@ -24,7 +24,8 @@ struct FigureComparison {
   /// The most serious class of harm first, and within a class in the order of the table. It leaves out what improves
   /// while more records go missing, because a record that never arrives is neither late nor out of order.
   std::vector<FigureChange> changes;
-  /// The most serious class that differs decides. Its counts are added up, and its waits must all agree.
+  /// The most serious class that differs decides. Its counts are added up, and its waits must all agree. A run that
+  /// misses even slightly more records is never the better one.
   Trend trend = Trend::same;
 };
 

@@ -67,7 +67,7 @@ KAFKASIM_FIGURE(never_processed, durability, problem, kGroups, "never processed"
   "The delivered and committed records that no member has finished.",
   .source = {"never_processed"}, .harm = records_missing, .why = Kind::skipped,
   .similar = {{Figure::skipped, "warning.only.delivered"}})
-KAFKASIM_FIGURE(missed, durability, problem, kGroup, "missed by an application",
+KAFKASIM_FIGURE(missed, durability, problem, kGroups, "missed by an application",
   "The records that an application did not get, because another one with the same group id got them.",
   .source = {"missed"}, .harm = records_missing, .why = Kind::skipped)
 KAFKASIM_FIGURE(unprocessed, durability, problem, kRealGroup, "skipped after the fetch",

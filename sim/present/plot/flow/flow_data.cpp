@@ -109,6 +109,13 @@ Points FlowData::latency_line(LatencyColumn column, double first, double last) c
   return line;
 }
 
+Points FlowData::top_line(double first, double last) const {
+  Points top = waiting_line(lost, first, last, is_group ? in_log : in_producer);
+  const Points unsent = waiting_line(in_producer, first, last);
+  for (std::size_t i = 0; i < top.size(); ++i) top[i].y = std::max(top[i].y, unsent[i].y);
+  return top;
+}
+
 Points FlowData::waiting_line(std::size_t places, double first, double last, Place first_place) const {
   Points line;
   Curve::Point before{HUGE_VAL, 0};

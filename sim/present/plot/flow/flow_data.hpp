@@ -49,6 +49,8 @@ struct FlowData {
   Points latency_line(LatencyColumn column, double first, double last) const;
   /// The sum of the places from `first_place` up to the one with this number.
   Points waiting_line(std::size_t places, double first, double last, Place first_place = in_producer) const;
+  /// The top of the drawn areas. The records that wait in a producer are not stacked on the lag of a group.
+  Points top_line(double first, double last) const;
   /// The lag of a group, or the records that wait in a producer.
   Points own_waiting_line(double first, double last) const {
     return is_group ? waiting_line(in_consumer, first, last, in_log) : waiting_line(in_producer, first, last);

@@ -89,17 +89,17 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
             waits_in_producer || is_notable_in_producer(std::llround(in_producer),
                                                         std::llround(highest(flow.own_waiting_line(first, last))));
       }
-      row.lines.push_back({.run = r,
-                           .client = flow.name,
-                           .quantity = !is_waiting     ? "slowest record"
-                                       : flow.is_group ? "lag"
-                                                       : "waiting in the producer",
-                           .points = is_waiting ? flow.waiting_line(FlowData::lost, first, last)
-                                                : flow.latency_line(FlowData::maximum, first, last),
-                           .colour = is_waiting ? 0 : Hue::latency,
-                           .flow = &flow,
-                           .figure = is_waiting ? waiting_figure(flow, value, options) : latency_figure(flow, options),
-                           .value = value});
+      row.lines.push_back(
+          {.run = r,
+           .client = flow.name,
+           .quantity = !is_waiting     ? "slowest record"
+                       : flow.is_group ? "lag"
+                                       : "waiting in the producer",
+           .points = is_waiting ? flow.top_line(first, last) : flow.latency_line(FlowData::maximum, first, last),
+           .colour = is_waiting ? 0 : Hue::latency,
+           .flow = &flow,
+           .figure = is_waiting ? waiting_figure(flow, value, options) : latency_figure(flow, options),
+           .value = value});
       row.has_dots = row.has_dots || (!is_waiting && flow.has_dots);
     }
   std::map<std::string, std::size_t> places;  // the clients have the same order in all runs

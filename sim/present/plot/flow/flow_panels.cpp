@@ -158,7 +158,15 @@ void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, st
       thickness = std::max(thickness, upper[i].y - lower[i].y);
     }
     if (thickness > y.high / (place == 0 ? 50 : 200)) {  // each record is in the producer for a moment
-      add_band(lower, upper, {kPlaces[place].first, {}}, panel);
+      if (place == 0 && flow.is_group) {                 // it lies behind the lag, so its edge is also a line
+        const Points edge = flow.waiting_line(FlowData::in_producer, scale.x.low, scale.x.high);
+        Points base = edge;
+        for (Curve::Point& point : base) point.y = 0;
+        add_band(base, edge, {Hue::in_producer, {}}, panel);
+        add_curve({Stroke::medium, Hue::in_producer, edge}, -1, panel);
+      } else {
+        add_band(lower, upper, {kPlaces[place].first, {}}, panel);
+      }
       const char* name = place + 1 == FlowData::never_processed && !flow.is_group ? "dropped"
                          : place == 0 && is_blocked ? "waiting in the producer, or for a blocked send()"
                                                     : kPlaces[place].second;

@@ -41,7 +41,7 @@ std::vector<RelatedMetric> related_metrics(std::string_view metric) {
   if (own != nullptr && own->name == metric) {
     for (const SimilarFigure& similar : own->similar)
       if (similar.figure != Figure::none) add(row_of(similar.figure), similar.difference);
-    // Whoever rules out lost or skipped records wants the groups to miss none in any way.
+    // A line that rules out lost or skipped records means that the groups miss none in any way.
     const auto misses_records = [](const FigureRow& row) {
       return row.harm == Harm::records_missing && row.problem == Listing::own &&
              (row.why == SymptomKind::lost || row.why == SymptomKind::skipped);
@@ -307,7 +307,7 @@ class HarmFinder {
         try_form("lost(" + sender.name + ")" + parts_.bound, {"warning.only.topics"});
     const std::vector<Checked>& failures = checked_[harm_of("failed")];
     const bool shows_failures =
-        is_shown_ && std::any_of(failures.begin(), failures.end(), [](const Checked& one) { return one.shows_harm; });
+        is_shown_ && std::any_of(failures.begin(), failures.end(), [](const Checked& line) { return line.shows_harm; });
     if (is_one_of(" lost duplicated reordered ") && view_.scenario().senders.empty() && !shows_failures)
       try_form("acked(" + arguments() + ") > 0", {"warning.only.nothing-acknowledged"});
     if (is_one_of(" skipped never_processed redelivered processed_again out_of_order out_of_key_order "))

@@ -52,6 +52,10 @@ TEST_CASE("the most serious class of harm that differs decides a comparison", "[
        {{Figure::lost, 100, 0}, {Figure::failed, 0, 100}},
        Trend::same,
        {Figure::lost, Figure::failed}},
+      {"a slightly larger loss is no improvement",
+       {{Figure::lost, 3993, 4048}, {Figure::reordered, 44, 0}},
+       Trend::mixed,
+       {Figure::reordered}},
       {"waits can disagree",
        {{Figure::pause, 100 * kMs, 3000 * kMs}, {Figure::peak_lag, 900, 300}},
        Trend::mixed,
@@ -63,18 +67,18 @@ TEST_CASE("the most serious class of harm that differs decides a comparison", "[
       {"a risk decides nothing", {{Figure::at_risk, 0, 588}}, Trend::same, {Figure::at_risk}},
       {"the committed lag is no harm", {{Figure::peak_committed_lag, 10, 1000}}, Trend::same, {}},
   };
-  for (const auto& one : cases) {
-    INFO(one.name);
+  for (const auto& row : cases) {
+    INFO(row.name);
     std::vector<FigureValue> before, after;
-    for (const Pair& pair : one.pairs) {
+    for (const Pair& pair : row.pairs) {
       before.push_back({pair.figure, ClientRole::producer, "c", pair.before});
       after.push_back({pair.figure, ClientRole::producer, "c", pair.after});
     }
     const FigureComparison comparison = compare_figures(before, after);
     std::vector<Figure> changes;
     for (const FigureChange& change : comparison.changes) changes.push_back(change.after.figure);
-    CHECK(comparison.trend == one.trend);
-    CHECK(changes == one.changes);
+    CHECK(comparison.trend == row.trend);
+    CHECK(changes == row.changes);
   }
 }
 

@@ -85,7 +85,8 @@ export function latencyLines(client, column) {
 }
 
 /**
- * The polygons of the stacked chart, for the places that are thick enough to be visible.
+ * The polygons of the stacked chart, for the places that are thick enough to be visible. The records that wait in a
+ * producer are not stacked on the lag of a group, so their polygon is the last one.
  * @param {FlowClient} client @param {Scale} y
  */
 export function waitingAreas({ kind, waiting, in_consumer: polled = [] }, y) {
@@ -96,9 +97,11 @@ export function waitingAreas({ kind, waiting, in_consumer: polled = [] }, y) {
   const edge = (/** @type {number} */ place) => samples.map(({ t, counts }) => [t, sum(counts.slice(place))]);
   return PLACES.flatMap(([style, ofGroup, ofProducer = ofGroup], place) => {
     if (!samples.some(({ counts }) => counts[place] > THINNEST * y.domain()[1])) return [];
-    const polygon = [...edge(place), ...edge(place + 1).reverse()];
-    return [{ style: "area " + style, label: kind === "group" ? ofGroup : ofProducer, polygon }];
-  });
+    const isApart = place === 0 && kind === "group";
+    const upper = isApart ? samples.map(({ t, counts }) => [t, counts[0]]) : edge(place);
+    const polygon = [...upper, ...edge(isApart ? PLACES.length : place + 1).reverse()];
+    return [{ style: `area ${style}${isApart ? " is-in-front" : ""}`, label: kind === "group" ? ofGroup : ofProducer, polygon }];
+  }).reverse();
 }
 
 /**

@@ -116,8 +116,11 @@ export const waitingLine = ({ kind, waiting }) =>
  * The height of a client's stacked areas, or of its line if the chart has several clients.
  * @param {FlowClient} client @param {boolean} isStacked
  */
-export const mostWaiting = (client, isStacked = true) =>
-  maxOf(isStacked ? client.waiting.map(sample => sum(sample.slice(1))) : waitingLine(client).map(point => point[1]));
+export function mostWaiting(client, isStacked = true) {
+  if (!isStacked) return maxOf(waitingLine(client).map(point => point[1]));
+  const base = client.kind === "group" ? IN_LOG : IN_PRODUCER;
+  return maxOf(client.waiting.map(sample => Math.max(sample[IN_PRODUCER], sum(sample.slice(base)))));
+}
 
 /**
  * Some records are always on their way from the producer. A title names them only if they are many beside the lag.
