@@ -98,11 +98,11 @@ _kafkasim() {
   case $command in
     run)
       options="
-        --variant --set --vary --seed --seeds --events --metrics --all --json --quiet --out --focus --start-date
-        --report --what-if --jobs --stats --log --max-events --timeout --help"
+        --variant --set --vary --seed --seeds --events --metrics --all --json --quiet --table --out --focus
+        --start-date --report --what-if --jobs --stats --log --max-events --timeout --help"
       with_value="
-        --variant --set --vary --seed --seeds --events --story --metrics --figures --out -o --start-date --report
-        --jobs --log --max-events --timeout" ;;
+        --variant --set --vary --seed --seeds --events --story --metrics --figures --table --out -o --start-date
+        --report --jobs --log --max-events --timeout" ;;
     new)
       options="
         --output --help"
@@ -154,16 +154,16 @@ _kafkasim() {
         --seed --of --variant --set --max-runs --jobs --max-events --timeout" ;;
     sweep)
       options="
-        --vary --seeds --baseline --variant --set --jobs --out --csv --json --dry-run --shard --boundary --of
-        --precision --max-events --timeout --help"
+        --vary --seeds --baseline --variant --set --jobs --out --csv --json --all --table --dry-run --shard --boundary
+        --of --precision --max-events --timeout --help"
       with_value="
-        --vary --seeds --baseline --variant --set --jobs --out -o --shard --boundary --of --precision --max-events
-        --timeout" ;;
+        --vary --seeds --baseline --variant --set --jobs --out -o --table --shard --boundary --of --precision
+        --max-events --timeout" ;;
     merge)
       options="
-        --out --csv --json --help"
+        --out --csv --json --all --table --help"
       with_value="
-        --out -o" ;;
+        --out -o --table" ;;
     plot)
       options="
         --output --plot --metric --variant --client --from --to --size --title --set --vary --seed --help"
@@ -237,6 +237,7 @@ _kafkasim() {
     case "$command $before" in
       "run --events" | "run --story") paths=none words="short all" ;;
       "run --metrics" | "run --figures") paths=none words="few all" ;;
+      "run --table") paths=files words="" ;;
       "run --out" | "run -o") paths=dirs words="" ;;
       "run --report") paths=files words="" ;;
       "run --log") paths=none words="trace debug info warn error off" ;;
@@ -244,7 +245,9 @@ _kafkasim() {
       "drill --anki") paths=files words="" ;;
       "explore --out" | "explore -o") paths=dirs words="" ;;
       "sweep --out" | "sweep -o") paths=dirs words="" ;;
+      "sweep --table") paths=files words="" ;;
       "merge --out" | "merge -o") paths=dirs words="" ;;
+      "merge --table") paths=files words="" ;;
       "plot --output" | "plot --out" | "plot -o") paths=files words="" ;;
       "plot --plot") paths=none words="$plots" ;;
       "plot --metric") paths=none words="$metrics" ;;
