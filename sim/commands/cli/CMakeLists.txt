@@ -5,11 +5,12 @@ kafkasim_module(cli
   SOURCES assign_command.cpp check_command.cpp command_help.cpp command_line.cpp compare_command.cpp cost_meter.cpp
     drill_command.cpp explore_command.cpp import/import_command.cpp import/import_experiments.cpp
     import/import_trial.cpp inspected_runs.cpp installed_files.cpp interrupt.cpp
-    lessons.cpp list_command.cpp output_file.cpp page_output.cpp plot/picture_command.cpp
+    lessons.cpp list_command.cpp output/output_file.cpp page_output.cpp plot/picture_command.cpp
     plot/plot_command.cpp report_command.cpp rules_command.cpp run_command.cpp
     run_output.cpp saved_run.cpp serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp
-    shrink_command.cpp start_date.cpp state_command.cpp table_output.cpp temporary_result.cpp
-    sweep_command.cpp why_command.cpp arguments/argument_errors.cpp arguments/command_arguments.cpp learn/answers.cpp learn/course.cpp
+    shrink_command.cpp start_date.cpp state_command.cpp output/table_output.cpp temporary_result.cpp
+    sweep_command.cpp why_command.cpp arguments/argument_errors.cpp arguments/command_arguments.cpp
+    learn/answers.cpp learn/course.cpp
     learn/definitions.cpp learn/exercise_command.cpp learn/exercise_text.cpp learn/shipped_exercises.cpp
     learn/pager.cpp new_command.cpp
     learn/explain_command.cpp learn/learn_command.cpp learn/playground.cpp learn/prompt.cpp learn/rehearsal.cpp

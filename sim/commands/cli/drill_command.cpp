@@ -25,7 +25,7 @@
 #include "sim/commands/cli/learn/rehearsal.hpp"
 #include "sim/commands/cli/learn/student_progress.hpp"
 #include "sim/commands/cli/lessons.hpp"
-#include "sim/commands/cli/output_file.hpp"
+#include "sim/commands/cli/output/output_file.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"

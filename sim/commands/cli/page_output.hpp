@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/commands/cli/command_line.hpp"
-#include "sim/commands/cli/output_file.hpp"
+#include "sim/commands/cli/output/output_file.hpp"
 #include "sim/present/page/page_file.hpp"
 
 namespace kafkasim::sim {

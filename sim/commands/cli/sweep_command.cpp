@@ -6,7 +6,7 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
-#include "sim/commands/cli/table_output.hpp"
+#include "sim/commands/cli/output/table_output.hpp"
 #include "sim/commands/sweep/boundary_report.hpp"
 #include "sim/commands/sweep/boundary_search.hpp"
 #include "sim/commands/sweep/shard.hpp"

@@ -70,6 +70,10 @@ class WhyCommand {
     const ProgressLine line{progress_};
     if (!run_all()) return std::nullopt;
     terminal_.err << warning_lines(shown_warnings(results_));
+    // The summary also puts words such as "each" there.
+    if (const std::vector<std::string> known = clients_of(results_.front());
+        client_.empty() && std::count(known.begin(), known.end(), subject.asked.client) > 0)
+      client_ = subject.asked.client;
     check_client();
     for (const Result& result : results_)
       if (subject.asked.expectation > 0 && result.has_unjudged()) throw OutputError{say("why.unjudged")};
@@ -177,7 +181,7 @@ class WhyCommand {
         text += printable_line((result.variant.empty() ? "" : result.variant + ": ") + figure_message(*value).text()) +
                 "\n";
     if (text.empty()) return say("why.no-figure", {{"label", row_of(figure).label}, {"of", client_}});
-    for (const std::string& line : wrap(std::string{row_of(figure).definition} + " " + say("why.no-harm"),
+    for (const std::string& line : wrap(std::string{row_of(figure).definition} + " " + say("why.no-explanation"),
                                         static_cast<std::size_t>(terminal_.columns) - 2))
       text += "  " + line + "\n";
     text.pop_back();

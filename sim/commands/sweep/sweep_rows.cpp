@@ -72,8 +72,8 @@ std::string cell_heading(const SweepDefinition& sweep, std::size_t cell) {
 
 class FigureSelector {
  public:
-  FigureSelector(const SweepDefinition& sweep, const SweepSummary& summary, bool all_rows)
-      : sweep_{sweep}, summary_{summary}, all_{all_rows} {}
+  FigureSelector(const SweepDefinition& sweep, const SweepSummary& summary, bool all_rows, bool with_waits)
+      : sweep_{sweep}, summary_{summary}, all_{all_rows}, with_waits_{with_waits} {}
 
   FigureSelection select() {
     for (const FigureRow& row : figure_rows()) add_figure(row);
@@ -101,9 +101,11 @@ class FigureSelector {
     for (std::size_t i = 0; i < sweep_.metrics.size(); ++i) {
       const SweepMetric& metric = sweep_.metrics[i];
       if (metric.figure != row.figure || metric.use == SweepUse::shown) continue;
-      if (metric.can_be_summary_row() && !summary_.summary_rows.contains(metric.name)) continue;
       MeanRange range;
       range.add(summary_, i);
+      // The summary also has each wait that its findings show to be a problem. A sweep has no findings.
+      const bool may_be_problem = with_waits_ && row.is_time() && row.is_problem() && range.high > 0;
+      if (metric.can_be_summary_row() && !summary_.summary_rows.contains(metric.name) && !may_be_problem) continue;
       if (is_selected(row, i, range)) {
         rows.push_back(i);
         if (range.high > highest) worst = i;
@@ -129,7 +131,7 @@ class FigureSelector {
 
   const SweepDefinition& sweep_;
   const SweepSummary& summary_;
-  bool all_;
+  bool all_, with_waits_;
   FigureSelection selection_;
   std::string zeros_, similar_, folded_;  // lists of labels
 };
@@ -137,7 +139,7 @@ class FigureSelector {
 }  // namespace
 
 FigureSelection select_figures(const SweepDefinition& sweep, const SweepSummary& summary, bool all_rows) {
-  return FigureSelector{sweep, summary, all_rows}.select();
+  return FigureSelector{sweep, summary, all_rows, all_rows}.select();
 }
 
 bool has_own_table(const SweepMetric& metric, const SweepSummary& summary) {
@@ -209,7 +211,7 @@ PrintedTable exported_sweep_table(const SweepDefinition& sweep, const SweepSumma
     if (const auto after = metric_after_start_up(sweep, summary, i)) metrics.push_back(*after);
     metrics.push_back(i);
   }
-  const FigureSelection figures = select_figures(sweep, summary, all_rows || plain);
+  const FigureSelection figures = FigureSelector{sweep, summary, all_rows || plain, all_rows}.select();
   for (const std::size_t row : figures.rows) metrics.push_back(row);
   PrintedTable table = table_of_means(sweep, summary, metrics, plain);
   for (const std::string& note : figures.notes) table.notes.push_back(note);

@@ -314,15 +314,17 @@ ParsedSubject read_subject(std::string_view text) {
   if (const FigureRow* row = find_figure(word) != nullptr ? find_figure(word) : figure_of_metric(word)) {
     const bool is_numbered = row->figure == Figure::outage || row->figure == Figure::pause;
     if (occurrence && !is_numbered) return {asked, say("why.not-numbered")};
-    return {{.kind = row->why,
-             .number = occurrence.value_or(0),
-             .record = {},
-             .figure = occurrence ? Figure::none : row->figure},
-            ""};
+    asked.kind = row->why;
+    asked.number = occurrence.value_or(0);
+    asked.figure = occurrence ? Figure::none : row->figure;
+    if (const std::size_t open = word.find('('); open != std::string_view::npos && word.ends_with(')'))
+      asked.client = word.substr(open + 1, word.size() - open - 2);
+    return {asked, ""};
   }
   std::vector<std::string> words = subject_words();
   for (const FigureRow& row : figure_rows())
-    if (row.is_problem()) words.emplace_back(row.name);
+    if (row.why && row.presence != RowPresence::detail)
+      words.emplace_back(text.find(' ') == text.npos ? row.name : row.label);
   words.insert(words.begin(), "expectation:1");
   return {asked, say("why.bad-subject", {{"subject", text}, {"hint", hint(text, words)}})};
 }
@@ -391,7 +393,7 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
 std::optional<FigureValue> highest_value(const Result& result, Figure figure, const std::string& client) {
   std::optional<FigureValue> highest;
   for (FigureValue& value : figure_values(result))
-    if (id_of(value.figure) == id_of(figure) && (client.empty() || value.client == without_instance(client)) &&
+    if (value.figure == figure && (client.empty() || value.client == without_instance(client)) &&
         (!highest || value.amount > highest->amount))
       highest = std::move(value);
   return highest;
@@ -404,17 +406,20 @@ std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const
   std::optional<Symptom> symptom;
   for (const Problem& problem : result.problems)
     if (problem.figure == value->figure && problem.client == value->client) symptom = problem_symptom(result, problem);
-  if (!symptom && row.section >= TableSection::lag) {
-    const std::string_view id = row.id;
-    const Scope scope = id.starts_with("max")       ? Scope::maximum
-                        : id.starts_with("p99")     ? Scope::p99
-                        : row.is_time()             ? Scope::median
-                        : row.kind == RowKind::peak ? Scope::end_of_traffic
-                                                    : Scope::end_of_run;
-    symptom = {
-        .kind = row.is_time() ? SymptomKind::latency : SymptomKind::lag, .client = value->client, .scope = scope};
-    if (select(result, *symptom).finding == nullptr) symptom.reset();
+  // Of the findings that sum up a lag or a latency, the one with the nearest amount.
+  const Finding* nearest = nullptr;
+  const auto distance = [&](const Finding& finding) { return std::abs(finding.amount - value->amount); };
+  for (const Finding& finding : result.findings) {
+    const bool is_latency = finding.kind == SymptomKind::latency || finding.kind == SymptomKind::outage;
+    if ((row.is_time() ? is_latency : finding.kind == SymptomKind::lag) && finding.scope != Scope::incident &&
+        finding.only_for.empty() && matches_client(finding.client, value->client) &&
+        (nearest == nullptr || distance(finding) < distance(*nearest)))
+      nearest = &finding;
   }
+  if (!symptom && nearest != nullptr && row.section >= TableSection::lag)
+    symptom = {.kind = row.is_time() ? SymptomKind::latency : SymptomKind::lag,
+               .client = value->client,
+               .scope = nearest->scope};
   // A group counts the lost records that it has received, but their cause belongs to a producer.
   if (!symptom) symptom = named_symptom(result, *row.why, 0, row.why == SymptomKind::lost ? "" : value->client);
   if (symptom) symptom->figure = figure;

@@ -20,6 +20,7 @@ struct WhySubject {
   /// Set for the name or the label of a figure, unless that is also the name of `kind`. Without a `kind`, the figure
   /// is no harm.
   Figure figure = Figure::none;
+  std::string client{};  // the text in parentheses after a figure
 };
 struct ParsedSubject {
   WhySubject asked;
@@ -99,7 +100,8 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
 
 /// The highest value of a figure among the clients that match `client`. Returns nothing if the run lacks the figure.
 std::optional<FigureValue> highest_value(const Result& result, Figure figure, const std::string& client);
-/// The symptom behind that value. Returns nothing if the value is 0, or if the figure is no harm.
+/// The symptom behind that value, or else the closest one. Returns nothing if the value is 0, or if the figure is no
+/// harm.
 std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const std::string& client);
 
 /// The wrong counts of the most affected pipeline that matches `client`. Returns nothing if there are none.

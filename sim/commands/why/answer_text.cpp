@@ -225,7 +225,12 @@ std::string answer_text(const Answer& answer, std::size_t columns, bool all_chan
 
 std::string explanation_text(const Answer& answer, std::size_t columns) {
   std::string text = answer.absent_problem ? paragraph(answer.absent_problem.text(), 0, columns) : "";
-  if (answer.states_figure && answer.figure) text += paragraph(figure_message(*answer.figure).text(), 0, columns);
+  if (answer.states_figure && answer.figure) {
+    text += paragraph(figure_message(*answer.figure).text(), 0, columns);
+    if (const Figure figure = answer.figure->figure;
+        amount_text(figure, answer.amount) != amount_text(figure, answer.figure->amount))
+      text += paragraph(say("why.closest"), 2, columns);
+  }
   text += paragraph(
       say("why.title",
           {{"headline", answer.headline}, {"variant", answer.variant}, {"seed", std::to_string(answer.seed)}}),

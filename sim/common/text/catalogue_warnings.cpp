@@ -63,7 +63,7 @@ constexpr Template kWarningTemplates[] = {
     {"warning.form.statistic", "'{scope}' has no effect here, because {metric} is one statistic of the whole run"},
     {"warning.form.until-entry", "'{text}' checks only the time before its timeline entry"},
     {"warning.expectation", "'{text}' passes, but {difference}"},
-    {"warning.shown", "'{text}' shows 0, but {difference}"},
+    {"warning.shown", "'{text}' can mislead: {difference}"},
     {"warning.only.one-way", "{metric}() counts only one of the ways in which a group can miss records", "metric"},
     {"warning.only.topics", "{metric}() without an argument leaves out queues", "metric"},
     {"warning.only.log", "{metric}() looks only at the log, and not at the consumers", "metric"},

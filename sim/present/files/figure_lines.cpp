@@ -36,6 +36,12 @@ std::string labelled_amount(Figure figure, std::int64_t amount) {
   return figure_message({.figure = figure, .amount = amount}).text();
 }
 
+std::string labelled_count(Figure figure, std::int64_t count, std::span<const FigureValue> values) {
+  bool is_own = false;
+  for (const FigureValue& value : values) is_own = is_own || (value.figure == figure && value.amount == count);
+  return labelled_amount(figure, count) + (is_own ? "" : " in total");
+}
+
 const FigureValue* value_with_id(std::span<const FigureValue> values, std::string_view id, std::string_view client) {
   for (const FigureValue& value : values)
     if (value.client == client && id_of(value.figure) == id) return &value;

@@ -14,6 +14,9 @@ namespace kafkasim::sim {
 /// Such as "lag, peak: 3,903". The text of a plot or of the report gives a figure in this form.
 std::string labelled_amount(Figure figure, std::int64_t amount);
 
+/// That form for a count that may be the total of several clients. It then ends with "in total".
+std::string labelled_count(Figure figure, std::int64_t count, std::span<const FigureValue> values);
+
 /// The client's value of the figure with this id, or null.
 const FigureValue* value_with_id(std::span<const FigureValue> values, std::string_view id, std::string_view client);
 

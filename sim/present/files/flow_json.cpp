@@ -86,8 +86,8 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result, std::s
   json.key("marks").list(flow.marks, [&](const FlowMark& mark) {
     json.begin_object();
     const bool is_figure = has_count_of_figure(mark, figures);
-    json.fields(
-        {{"kind", mark.kind}, {"label", is_figure ? labelled_amount(mark.figure, mark.records) : mark.label.text()}});
+    json.fields({{"kind", mark.kind},
+                 {"label", is_figure ? labelled_count(mark.figure, mark.records, figures) : mark.label.text()}});
     if (is_figure) json.fields({{"figure", row_of(mark.figure).name}, {"records", mark.records}});
     json.key("times").begin_array();
     for (std::size_t i = 0; i < mark.edges.size(); i += 2)

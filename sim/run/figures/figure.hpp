@@ -164,7 +164,7 @@ std::string_view id_of(Figure figure);
 
 /// The following functions return null if there is no such figure.
 const FigureRow* figure_with_id(std::string_view id, ClientRole role);
-/// Accepts a name, an id or a label, in any case. A label can have the clients in parentheses that the summary adds.
+/// Accepts a name, an id or a label, in any case. Clients can follow in parentheses.
 const FigureRow* find_figure(std::string_view text);
 /// The figure whose harm a metric measures, such as the write outage for `gap`. `role` selects among several.
 const FigureRow* figure_of_metric(std::string_view metric, ClientRole role = ClientRole::none);

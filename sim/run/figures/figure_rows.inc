@@ -67,7 +67,7 @@ KAFKASIM_FIGURE(never_processed, durability, problem, kGroups, "never processed"
   "The delivered and committed records that no member has finished.",
   .source = {"never_processed"}, .harm = records_missing, .why = Kind::skipped,
   .similar = {{Figure::skipped, "warning.only.delivered"}})
-KAFKASIM_FIGURE(missed, durability, problem, kGroups, "missed by an application",
+KAFKASIM_FIGURE(missed, durability, problem, kGroup, "missed by an application",
   "The records that an application did not get, because another one with the same group id got them.",
   .source = {"missed"}, .harm = records_missing, .why = Kind::skipped)
 KAFKASIM_FIGURE(unprocessed, durability, problem, kRealGroup, "skipped after the fetch",
@@ -91,7 +91,7 @@ KAFKASIM_FIGURE(deleted_before_start, durability, count, kGroups, "deleted befor
 KAFKASIM_FIGURE(compacted, durability, count, kGroups, "compacted before delivery",
   "The records that compaction removed before the group read them.",
   .presence = detail, .is_metric = false)
-KAFKASIM_FIGURE(aborted_skipped, durability, count, kGroups, "aborted, and not delivered",
+KAFKASIM_FIGURE(aborted_skipped, durability, count, kGroup, "aborted, and not delivered",
   "The records of aborted transactions that a read_committed group left out.",
   .presence = detail, .source = {"aborted_skipped"})
 KAFKASIM_FIGURE(aborted_reads, durability, problem, kGroups, "aborted, but delivered",
@@ -167,7 +167,7 @@ KAFKASIM_FIGURE(deduplicated, order, count, kGroups, "deduplicated",
 KAFKASIM_FIGURE(retried, order, count, kGroups, "retried",
   "The further attempts that the application made to process records.",
   .presence = detail, .source = {"retried"})
-KAFKASIM_FIGURE(sent_on, order, count, kGroups, "sent to retry topics",
+KAFKASIM_FIGURE(sent_on, order, count, kGroup, "sent to retry topics",
   "The records that the group sent to a retry topic.",
   .presence = detail, .source = {"sent_on"})
 KAFKASIM_FIGURE(twice, order, problem, kPipeline, "inputs with duplicate output",
@@ -240,7 +240,7 @@ KAFKASIM_FIGURE(recovery_first_fetch, pauses, part, kGroups, "first fetch",
 KAFKASIM_FIGURE(recovery_catch_up, pauses, part, kGroups, "catch-up",
   "The part of `recovery` in which the new owner consumed the waiting records.",
   .presence = detail, .id = "recovery_part.catch_up")
-KAFKASIM_FIGURE(rebalances, pauses, count, kGroups, "rebalances, with start-up",
+KAFKASIM_FIGURE(rebalances, pauses, count, kGroup, "rebalances, with start-up",
   "The rebalances after the one that formed the group, also during its start-up.",
   .presence = detail, .id = "rebalances_with_start_up", .why = Kind::pause)
 KAFKASIM_FIGURE(pause_with_start_up, pauses, time, kGroups, "partition pause, longest, with start-up",
@@ -265,9 +265,15 @@ KAFKASIM_FIGURE(peak_committed_lag, lag, peak, kGroup | kRealGroup, "committed l
 KAFKASIM_FIGURE(peak_share_lag, lag, peak, kShareGroup, "share group lag, peak",
   "The highest lag of a share group after its start-up, as Kafka's tools show it.",
   .presence = fixed, .id = "max_lag", .why = Kind::lag)
+KAFKASIM_FIGURE(peak_lag_with_start_up, lag, peak, kGroups, "lag, peak, with start-up",
+  "The highest lag of the whole run.",
+  .presence = detail, .why = Kind::lag)
 KAFKASIM_FIGURE(peak_committed_lag_with_start_up, lag, peak, kGroup, "committed lag, peak, with start-up",
   "The highest committed lag of the whole run.",
   .presence = detail, .id = "max_lag_with_start_up", .why = Kind::lag)
+KAFKASIM_FIGURE(peak_share_lag_with_start_up, lag, peak, kShareGroup, "share group lag, peak, with start-up",
+  "The highest lag of a share group in the whole run, as Kafka's tools show it.",
+  .presence = detail, .why = Kind::lag)
 KAFKASIM_FIGURE(committed_lag_at_end_of_load, lag, peak, kGroup, "committed lag, end of load",
   "The committed lag when the producers stopped.",
   .presence = detail, .id = "lag_at_end_of_load", .why = Kind::lag)

@@ -35,7 +35,7 @@ const FigureRow* figure_with_id(std::string_view id, ClientRole role) {
 }
 
 const FigureRow* find_figure(std::string_view text) {
-  const std::string letters = letters_and_digits(text.substr(0, text.find(" (")));
+  const std::string letters = letters_and_digits(text.substr(0, text.find('(')));
   for (const std::string_view FigureRow::* word :
        {&FigureRow::label, &FigureRow::name, &FigureRow::id, &FigureRow::former_label})
     for (const FigureRow& row : figure_table::kRows)

@@ -235,7 +235,7 @@ Rewrites choice_as_flag(const ErrorSite& site) {
   return found;
 }
 
-// `max_lag(g)` becomes `max(lag(g))`. The nearest metric, `lag`, would be the final value.
+// `min_lag(g)` becomes `min(lag(g))`. The nearest metric, `lag`, would be the final value.
 Rewrites extreme_of_metric(const ErrorSite& site) {
   const std::size_t at = site.error.column;
   if (site.scalar.is_key || !site.value.touches(at)) return {};

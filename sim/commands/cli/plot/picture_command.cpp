@@ -7,7 +7,7 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
-#include "sim/commands/cli/output_file.hpp"
+#include "sim/commands/cli/output/output_file.hpp"
 #include "sim/commands/cli/saved_run.hpp"
 #include "sim/commands/cli/temporary_result.hpp"
 #include "sim/commands/sweepplot/sweep_pictures.hpp"

@@ -63,7 +63,7 @@ void name_other_harm(const std::vector<RunData>& runs, const SlideOptions& optio
     if (!has_seeds) {
       for (const FigureRow& row : figure_rows())
         if (const std::int64_t total = unstated_harm(row, run, options, chart); total > 0)
-          harms.push_back(labelled_amount(row.figure, total));
+          harms.push_back(labelled_count(row.figure, total, run.figures));
     } else if (run.result["seed"].text() == runs.front().result["seed"].text()) {
       add_harm_of_seeds(runs, run.variant, options, harms);
     }

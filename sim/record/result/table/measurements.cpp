@@ -232,11 +232,13 @@ class RunMeasurements : MeasurementList {
     const auto add_whole = [&](Figure figure, const Value& value, bool differs) {
       add(figure, value).level = differs ? RowLevel::details : RowLevel::hidden;
     };
-    add_whole(Figure::rebalances, Value::integer(whole.rebalances), whole.rebalances > later.rebalances);
+    if (!share) add_whole(Figure::rebalances, Value::integer(whole.rebalances), whole.rebalances > later.rebalances);
     add_whole(Figure::pause_with_start_up, Value::duration(whole.pause), whole.pause > later.pause);
-    if (whole.max_lag && !share)
-      add_whole(Figure::peak_committed_lag_with_start_up, Value::integer(*whole.max_lag),
-                whole.max_lag != later.max_lag);
+    add_whole(Figure::peak_lag_with_start_up, Value::integer(whole.max_backlog),
+              whole.max_backlog != later.max_backlog);
+    if (whole.max_lag)
+      add_whole(share ? Figure::peak_share_lag_with_start_up : Figure::peak_committed_lag_with_start_up,
+                Value::integer(*whole.max_lag), whole.max_lag != later.max_lag);
     if (later.is_separate()) add_time(Figure::max_in_start_up, later.longest_latency);
     if (whole.latency.count == 0) return;
     add_whole(Figure::median_end_to_end_with_start_up, Value::duration(whole.latency.p50), later.is_separate());

@@ -162,19 +162,26 @@ class HarmFinder {
     bool is_shown = false;     // it is a line of `show`, which only answers for other such lines
   };
 
-  // A value of `show` reads like the expectation that the metric is at most that value.
+  // A line of `show` reads like the expectation that a count is 0, or that a time is at most twice its value.
   void add_shown(const ShowLine& shown) {
     const ConditionParts parts = parts_of_condition(shown.text);
     const auto zero = compiled(parts.left + " == 0" + parts.scope, shown.place);
     const Term* metric = zero ? first_metric(zero->test.left) : nullptr;
     if (metric == nullptr || is_listed(kProgressMetrics, metric->name.name->name)) return;
     const Outcome outcome = evaluate_line(*zero, view_, &verdict_);
+    const Value& value = outcome.measured;
+    const bool is_time = value.kind == Value::Kind::duration;
     checked_[harm_of(metric->name.name->name)].push_back(
-        {client_of(*metric), !outcome.holds, outcome.measured, false, true});
+        {client_of(*metric), !outcome.holds && !is_time, value, false, true});
+    if (!outcome.holds && !is_time) return;
     // Unlike `== 0`, an upper bound on a lag is also checked against the peak.
-    const bool is_lag = metric == &zero->test.left && is_listed(kLagMetrics, metric->name.name->name);
-    if (!outcome.holds) return;
-    passed_.push_back(is_lag ? compiled(parts.left + " <= 0" + parts.scope, shown.place) : zero);
+    const std::string bound = is_time
+                                  ? " <= " + time_literal(kStart + std::max<Duration>(1s, 2 * Duration{value.number}))
+                              : metric == &zero->test.left && is_listed(kLagMetrics, metric->name.name->name) ? " <= 0"
+                                                                                                              : " == 0";
+    const auto line = compiled(parts.left + bound + parts.scope, shown.place);
+    if (!line) return;
+    passed_.push_back(line);
     shown_.push_back(passed_.back().get());
   }
 

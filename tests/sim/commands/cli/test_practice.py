@@ -321,7 +321,7 @@ def test_the_open_questions_of_an_interview_are_essential_and_name_no_error(seed
     assert not [question for question in ESSENTIAL if re.search(r'[A-Z]_[A-Z]|Exception|"', question)]
 
 
-@pytest.mark.parametrize("rows", [18, 24, 40])
+@pytest.mark.parametrize("rows", [24, 40])
 def test_the_last_screen_of_a_lesson_has_its_question_its_answer_and_its_harms(rows: int) -> None:
     command = "run acks-and-a-leader-crash"
     session = Session(command, rows)

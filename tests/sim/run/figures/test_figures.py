@@ -26,6 +26,15 @@ topics: { t: { partitions: 2 } }
 producers: { p: { topic: t, rate: 20/s, partition: round_robin } }
 consumers: { a: { topics: [t], group: g }, b: { topics: [t], group: g } }
 """
+ONE_LEADER = """name: one leader
+start: warm
+duration: 20s
+topics: { t: { partitions: 3 } }
+producers:
+  p: { topic: t, rate: 50/s, key: uniform(50), config: { acks: 1 } }
+  q: { topic: t, rate: 1/s }
+timeline: [{ at: 5s, crash: leader of t-0 }]
+"""
 KEYS = """name: order
 start: warm
 duration: 25s
@@ -96,10 +105,21 @@ def test_a_figure_covers_the_whole_run_and_the_whole_client(kafkasim, lines):
     (SLOW, "show: [lag(g)]", "max(lag(g))"),
     (SLOW, "show: [committed_lag(g)]", "max(committed_lag(g))"),
     (SLOW, "show: [lag(g), peak_lag(g)]", None),
+    (ONE_LEADER, "show: [gap(p)]", "partition_gap(p)"),
+    (ONE_LEADER, "show: [gap(p), outage(p)]", None),
 ])
-def test_a_zero_that_hides_a_harm_gets_a_warning(kafkasim, scenario, lines, meant):
+def test_a_value_that_hides_a_harm_gets_a_warning(kafkasim, scenario, lines, meant):
     warnings = json.loads(kafkasim("run", scenario + lines, "--json").stdout)["warnings"]
     assert [meant in warning["text"] for warning in warnings] == ([True] if meant else [])
+
+
+@pytest.mark.parametrize(("subject", "metric"), [
+    ("write outage, longest (p)", "outage(p)"), ("write outage, longest (q)", "outage(q)"), ("outage(q)", "outage(q)"),
+    ("records acknowledged (q)", "acked(q)"),
+])
+def test_why_takes_the_client_from_a_printed_label(kafkasim, subject, metric):
+    answer = json.loads(kafkasim("why", ONE_LEADER, subject, "--json", "--seeds", "0").stdout)
+    assert answer["figure"]["metric"] == metric
 
 
 def test_the_name_of_a_group_does_not_select_the_finding(kafkasim):

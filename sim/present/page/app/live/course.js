@@ -1,6 +1,6 @@
 // The course of `kafkasim learn` in the playground. Each picture and each answer comes from a run of the engine.
 import { addButton, make } from "../common/dom.js";
-import { runOfEntry } from "../model/outcome.js";
+import { runOfEntry } from "../model/state.js";
 import { FirstScreen } from "../screen/first_screen.js";
 import { CourseRecords } from "./course_records.js";
 import { openFaultMenu } from "./fault_menu.js";

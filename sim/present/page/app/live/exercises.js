@@ -1,6 +1,6 @@
 // The exercises of `kafkasim exercise` in the playground. The engine reads the ticket and judges each attempt.
 import { addButton, make } from "../common/dom.js";
-import { runOfEntry } from "../model/outcome.js";
+import { runOfEntry } from "../model/state.js";
 import { FirstScreen } from "../screen/first_screen.js";
 import { ExerciseMenu, isSettingOf, ownerName } from "./exercise_menu.js";
 import { budgetLabel, showExplanation, showVerdict } from "./exercise_verdict.js";

@@ -1,5 +1,5 @@
 // Connects the report with the engine, the editor and the history of its scenario.
-import { runOfEntry } from "../model/outcome.js";
+import { runOfEntry } from "../model/state.js";
 import { EditorPanel } from "./editor_panel.js";
 import { EngineClient } from "./engine.js";
 import { Playground } from "./playground.js";

@@ -1,6 +1,5 @@
 // Turns the user's changes into settings and requests for the engine. It uses no DOM.
-import { runOfEntry } from "../model/outcome.js";
-import { totalCount } from "../model/state.js";
+import { totalCount, runOfEntry } from "../model/state.js";
 
 /** The traffic continues this long after a new entry. It exceeds the default session timeout of a consumer. */
 const FOLLOW_UP_SECONDS = 55;

@@ -3,13 +3,6 @@ import { causeOf, causeOfProblem, totalCount, maxOf } from "./state.js";
 import { formatCount, sentence } from "./text.js";
 
 /**
- * Joins the data of a run with what the report's document says about it.
- * @param {PageData["runs"][0]} entry @returns {Run}
- */
-export const runOfEntry = ({ run, label, cures, figures, differing, changes }) =>
-  ({ ...run, label, cures, figures, differing, changes });
-
-/**
  * The index of the run to show first, which has the problem with the highest rank. Data of earlier releases has no
  * ranks, so the number of lost records decides.
  * @param {Run[]} runs

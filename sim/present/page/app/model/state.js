@@ -358,3 +358,10 @@ export function timeToShow(run, cause) {
   if (cause.timed && cause.from !== null && cause.to !== null) return cause.from + 0.4 * (cause.to - cause.from);  // a time within the period
   return lossTimes.length ? Math.min(...lossTimes) : event ? event.t : cause.from === null ? undefined : cause.from;
 }
+
+/**
+ * Joins the data of a run with what the report's document says about it.
+ * @param {PageData["runs"][0]} entry @returns {Run}
+ */
+export const runOfEntry = ({ run, label, cures, figures, differing, changes }) =>
+  ({ ...run, label, cures, figures, differing, changes });

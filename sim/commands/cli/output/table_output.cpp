@@ -1,4 +1,4 @@
-#include "sim/commands/cli/table_output.hpp"
+#include "sim/commands/cli/output/table_output.hpp"
 
 #include <cctype>
 #include <ostream>

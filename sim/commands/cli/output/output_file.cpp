@@ -1,4 +1,4 @@
-#include "sim/commands/cli/output_file.hpp"
+#include "sim/commands/cli/output/output_file.hpp"
 
 #include <string>
 #include <system_error>

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/commands/cli/output_file.hpp"
+#include "sim/commands/cli/output/output_file.hpp"
 #include "sim/present/terminal/table_lines.hpp"
 
 namespace kafkasim::sim {
