@@ -21,6 +21,7 @@
 #include "sim/run/simulation/warm_start.hpp"
 #include "sim/run/world/observers.hpp"
 #include "sim/scenario/model/client_names.hpp"
+#include "sim/scenario/model/mirror_spec.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -172,7 +173,10 @@ std::vector<SweepMetric> metrics_of(const Scenario& scenario, Diagnostics& diagn
 std::vector<SweepMetric> figure_metrics_of(const Scenario& scenario) {
   Diagnostics ignored;
   const std::vector<MetricSource> sources = metric_sources(scenario, ignored);
-  const SweepUse use = !sources.empty() && sources.front().shown ? SweepUse::harm : SweepUse::summary;
+  // A mirror adds its own lines after those of the user.
+  const std::optional<std::size_t> first = sources.empty() ? std::nullopt : sources.front().shown;
+  const bool has_show = first && (!scenario.mirror || scenario.show[*first].place != scenario.mirror->place);
+  const SweepUse use = has_show ? SweepUse::harm : SweepUse::summary;
   std::vector<SweepMetric> metrics;
   using enum ClientRole;
   add_figure_metrics(none, "", use, metrics);

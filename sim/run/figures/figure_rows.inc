@@ -44,7 +44,7 @@ KAFKASIM_FIGURE(not_taken, durability, problem, kProducers, "never sent",
   "The records that were due and that a blocked or stopped producer did not accept.",
   .source = {"not_taken"}, .harm = records_missing, .why = Kind::failed)
 KAFKASIM_FIGURE(not_mirrored, durability, count, kRun, "not mirrored",
-  "The records of the source cluster that the mirror has not copied.",
+  "The records that retention, DeleteRecords or compaction removed before the mirror fetched them.",
   .source = {"not_mirrored"}, .harm = records_missing, .why = Kind::skipped, .problem = Listing::none)
 KAFKASIM_FIGURE(diverged, durability, problem, kRun, "offsets where replicas differ",
   "The offsets at which two replicas of a partition have different records.",

@@ -42,8 +42,8 @@ void MeasurementList::add_figures(std::span<const FieldRow> figures,
     const FieldRow& field = figures[i];
     if (field.figure == Figure::none || !row_of(field.figure).has_role(role_)) continue;
     const FigureRow& row = row_of(field.figure);
-    const bool may_be_unknown =
-        field.json == InJson::or_null || row.presence >= RowPresence::if_notable || role_ == ClientRole::pipeline;
+    const bool may_be_unknown = field.json == InJson::or_null || row.presence >= RowPresence::if_notable ||
+                                role_ == ClientRole::pipeline || row.figure == Figure::processed_out_of_order;
     if (row.is_time())
       add_time(row.figure, Duration{values[i].value_or(0)});
     else

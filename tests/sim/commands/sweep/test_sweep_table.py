@@ -79,6 +79,11 @@ def test_a_sweep_of_one_run_has_the_table_of_that_run(scenario: str) -> None:
                                                       for name, row in run.items()}
 
 
+def test_the_rows_of_a_mirror_do_not_replace_those_of_the_summary() -> None:
+    rows = csv_rows(kafkasim("sweep s.yaml --seeds 1 --table csv", SLOW + "mirror: {}\n").stdout)
+    assert {"max(mirror_lag())", "peak_lag(billing)"} <= set(rows)
+
+
 def test_a_sweep_prints_the_write_outage_of_the_summary() -> None:
     label = "write outage, longest"
     swept = kafkasim("sweep s.yaml --seeds 1 --vary timeline.kill.at=2s,15s --out out", CRASH).stdout

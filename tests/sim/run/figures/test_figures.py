@@ -122,6 +122,11 @@ def test_why_takes_the_client_from_a_printed_label(kafkasim, subject, metric):
     assert answer["figure"]["metric"] == metric
 
 
+def test_a_share_group_without_keys_has_no_row_on_its_order(kafkasim):
+    scenario = SLOW.replace("process: 20ms", "share: true, members: 3, process: 20ms")
+    assert "processed_out_of_order(g)" not in [row["metric"] for row in rows_of(kafkasim, scenario)]
+
+
 def test_the_name_of_a_group_does_not_select_the_finding(kafkasim):
     findings = [json.loads(kafkasim("why", KEYS.replace("GROUP", name), "--json").stdout)["finding"]
                 for name in ("billing", "hockey")]
