@@ -51,8 +51,8 @@ Trend trend_of_counts(const std::vector<FigureChange>& changes, Harm harm) {
         before += change.before;
         after += change.after.amount;
       }
-    if (is_clearly_worse(SymptomKind::lost, false, before, after)) return Trend::worse;
-    if (is_clearly_worse(SymptomKind::lost, false, after, before)) return Trend::better;
+    if (is_clearly_worse(SymptomKind::lost, false, std::min(before, after), std::max(before, after)))
+      return after > before ? Trend::worse : Trend::better;
   }
   return Trend::same;
 }

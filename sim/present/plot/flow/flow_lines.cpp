@@ -65,6 +65,23 @@ const char* latency_title(bool has_group, bool has_producer) {
                       : "End-to-end latency by send time";
 }
 
+DataLine flow_line(const std::vector<RunData>& runs, std::size_t run, const FlowData& flow, bool is_waiting,
+                   const SlideOptions& options) {
+  const double first = options.from.value_or(0), last = options.to.value_or(HUGE_VAL);
+  const Figure peak = is_waiting ? Figure::peak_lag : flow.is_group ? Figure::max_end_to_end : Figure::max_latency;
+  const FigureValue* value = figure_of_line(runs[run], peak, flow.name, options);
+  return {.run = run,
+          .client = flow.name,
+          .quantity = !is_waiting     ? "slowest record"
+                      : flow.is_group ? "lag"
+                                      : "waiting in the producer",
+          .points = is_waiting ? flow.top_line(first, last) : flow.latency_line(FlowData::maximum, first, last),
+          .colour = is_waiting ? 0 : Hue::latency,
+          .flow = &flow,
+          .figure = is_waiting ? waiting_figure(flow, value, options) : latency_figure(flow, options),
+          .value = value};
+}
+
 }  // namespace
 
 PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options) {
@@ -81,25 +98,13 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
       (flow.is_group ? has_group : has_producer) = true;
       ends_early = ends_early || flow.is_processed_late;
       has_loss = has_loss || (!flow.outcomes.empty() && flow.outcomes.front().kind == "lost");
-      const Figure peak = is_waiting ? Figure::peak_lag : flow.is_group ? Figure::max_end_to_end : Figure::max_latency;
-      const FigureValue* value = figure_of_line(runs[r], peak, flow.name, options);
       if (is_waiting) {
         const double in_producer = highest(flow.waiting_line(FlowData::in_producer, first, last));
         waits_in_producer =
             waits_in_producer || is_notable_in_producer(std::llround(in_producer),
                                                         std::llround(highest(flow.own_waiting_line(first, last))));
       }
-      row.lines.push_back(
-          {.run = r,
-           .client = flow.name,
-           .quantity = !is_waiting     ? "slowest record"
-                       : flow.is_group ? "lag"
-                                       : "waiting in the producer",
-           .points = is_waiting ? flow.top_line(first, last) : flow.latency_line(FlowData::maximum, first, last),
-           .colour = is_waiting ? 0 : Hue::latency,
-           .flow = &flow,
-           .figure = is_waiting ? waiting_figure(flow, value, options) : latency_figure(flow, options),
-           .value = value});
+      row.lines.push_back(flow_line(runs, r, flow, is_waiting, options));
       row.has_dots = row.has_dots || (!is_waiting && flow.has_dots);
     }
   std::map<std::string, std::size_t> places;  // the clients have the same order in all runs

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/common/text/message.hpp"
+#include "sim/run/figures/figure.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/json_patterns.hpp"
