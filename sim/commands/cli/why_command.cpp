@@ -71,9 +71,10 @@ class WhyCommand {
     if (!run_all()) return std::nullopt;
     terminal_.err << warning_lines(shown_warnings(results_));
     // The summary also puts words such as "each" there.
-    if (const std::vector<std::string> known = clients_of(results_.front());
-        client_.empty() && std::count(known.begin(), known.end(), subject.asked.client) > 0)
-      client_ = subject.asked.client;
+    for (const std::string& known : client_.empty() ? clients_of(results_.front()) : std::vector<std::string>{})
+      if (subject.asked.client == known ||
+          subject.asked.client == say("summary.client.group-producers", {{"name", known}}))
+        client_ = known;
     check_client();
     for (const Result& result : results_)
       if (subject.asked.expectation > 0 && result.has_unjudged()) throw OutputError{say("why.unjudged")};

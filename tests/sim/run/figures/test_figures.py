@@ -122,6 +122,13 @@ def test_why_takes_the_client_from_a_printed_label(kafkasim, subject, metric):
     assert answer["figure"]["metric"] == metric
 
 
+def test_why_knows_the_label_of_the_producers_of_a_group(kafkasim):
+    scenario = SLOW.replace("t: {} }", "t: {}, dead: {} }").replace(
+        "process: 20ms", "on.failure: { fail.offsets: { t-0: 60 }, then: dead_letter(dead) }")
+    answer = json.loads(kafkasim("why", scenario, "records acknowledged (g's producers)", "--json").stdout)
+    assert (answer["figure"]["metric"], answer["figure"]["value"]) == ("acked(g)", 1)
+
+
 def test_a_share_group_without_keys_has_no_row_on_its_order(kafkasim):
     scenario = SLOW.replace("process: 20ms", "share: true, members: 3, process: 20ms")
     assert "processed_out_of_order(g)" not in [row["metric"] for row in rows_of(kafkasim, scenario)]
