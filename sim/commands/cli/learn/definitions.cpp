@@ -187,8 +187,8 @@ std::vector<Definition> find_definitions(const std::vector<Definition>& definiti
     return joined_words(name, false) == letters || (is_term(definition) && joined_words(name, true) == stems);
   };
   if (collect(is_named)) {
-    if (is_term(found.front())) return found;
-    // "lag" is a metric, but a student means the consumer lag.
+    if (is_term(found.front()) && (found.front().is_of_kafka() || found.back().kind != "metric")) return found;
+    // "lag" is a metric and a term of kafkasim, but a student means the consumer lag.
     found.clear();
     collect([&](const Definition& definition, const std::string& name) {
       return is_term(definition) && name.find(' ') != std::string::npos &&

@@ -204,7 +204,7 @@ TEST_CASE("the output of a pipeline ends with the counts of result.json", "[plot
   for (const RunData& run : runs)
     for (const std::string effect : {"once", "twice", "missing"})
       CHECK(final_value(run.records, "biller effects_" + effect) == number_of(run.result["effects"]["biller"][effect]));
-  CHECK(has_entry(slide_chart(runs, {.plots = {"effects"}}), "with duplicate output"));
+  CHECK(has_entry(slide_chart(runs, {.plots = {"effects"}}), "inputs with duplicate output"));
   CHECK(rows_of("effects", crash_runs(), {}).empty());
 }
 
