@@ -72,6 +72,10 @@ struct Finding {
   std::string_view variant{};                     // of the rule's wording: see variant_id()
   std::set<std::size_t> entries{};                // the timeline entries that injected the impairments
 
+  /// Of a wait or a backlog: at most two causes from the closed list, the longest first. It is empty if the list does
+  /// not cover half of the wait.
+  std::vector<FindingStep> causes{};
+
   FindingType type() const { return symptom.type(); }
 };
 

@@ -155,6 +155,13 @@ std::vector<Message> finding_reasons(const Finding& finding) {
   return history.empty() ? timed_reasons(finding.explanation.steps, &finding) : history;
 }
 
+std::vector<Message> short_causes(const Finding& finding) {
+  if (!is_time(finding.kind) && finding.kind != SymptomKind::lag) return record_history(finding);
+  std::vector<Message> sentences;
+  for (const FindingStep& cause : finding.causes) sentences.push_back(cause.clause);
+  return sentences;
+}
+
 Message brief_reason(const Explanation& explanation) {
   using enum FindingStep::Emphasis;
   const Message faults = faults_of(explanation);

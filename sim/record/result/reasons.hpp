@@ -28,6 +28,9 @@ std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps, const 
 /// The history of the finding's records, or else all its steps with their times.
 std::vector<Message> finding_reasons(const Finding& finding);
 
+/// What `run` and `why` print below a harm, as one or two sentences. It is empty if no cause is certain.
+std::vector<Message> short_causes(const Finding& finding);
+
 /// The reason for the summary: the leading clause, and one more. That is another state of a wait, or else the faults.
 Message brief_reason(const Explanation& explanation);
 
