@@ -116,6 +116,13 @@ void check_finding(const RunStates& run, Finding& finding, std::vector<std::stri
   if (!rejected.empty())
     remove_clauses(finding.explanation,
                    [&](const Message& single) { return std::count(rejected.begin(), rejected.end(), single) > 0; });
+  // Two causes are named together or not at all.
+  const std::size_t failures_of_steps = failures.size();
+  for (const FindingStep& cause : finding.causes)
+    for (const Message& single : single_clauses(cause.clause))
+      if (const std::string objection = checker.objection(single, cause); !objection.empty())
+        fail(single.text(), objection);
+  if (failures.size() > failures_of_steps) finding.causes.clear();
   if (finding.explanation.cause == Cause::unknown || states_its_cause(finding.explanation)) return;
   fail(id_of(finding.explanation.cause), "no clause states this cause");
   finding.explanation.cause = Cause::unknown;

@@ -17,7 +17,8 @@ class View;
 /// - A state holds throughout each of its intervals. These lie in the finding, and a record waits then.
 /// - A fault begins before the end of the finding that names it.
 ///
-/// The cause becomes unknown if no clause is left that states it.
+/// The cause becomes unknown if no clause is left that states it. The same rules apply to `Finding::causes`, which
+/// becomes empty if one of them fails.
 void check_claims(const View& view, const Facts& facts, Result& result);
 
 /// The findings whose number is not the metric that their headline names, and the metrics that their findings do not
