@@ -1,6 +1,7 @@
 #include "tests/chaos/incident_property.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/summary_text.hpp"
@@ -27,7 +28,7 @@ class IncidentCheck {
         if (!is_scripted(group)) is_contained(pause.span, "the pause of " + group + " in " + pause.partition);
     if (result_.flows && !result_.mirror && !result_.outside)
       for (const sim::Flow& flow : result_.flows->clients) late_records_have_an_incident(flow);
-    incidents_are_printed();
+    longest_waits_are_printed();
   }
 
  private:
@@ -97,15 +98,19 @@ class IncidentCheck {
     }
   }
 
-  // Repeats have a count instead of their own figures.
-  void incidents_are_printed() {
+  // Result has the longest outage and the longest pause of each client. The other waits can follow from those.
+  void longest_waits_are_printed() {
     const std::string text = sim::result_text({result_}, {.columns = 1000, .all_figures = true});
+    std::map<std::pair<std::string, sim::WaitMeasure>, Duration> longest;
     for (const sim::Incident& incident : result_.incidents)
       for (const sim::IncidentFigure& figure : incident.figures)
-        if (!incident.of_start_up && !figure.is_minor)
-          require(text.find(sim::short_duration(figure.time) + "  ") != std::string::npos ||
-                      text.find("delays come in") != std::string::npos,
-                  "Result lacks a wait of " + figure.client + " from " + sim::instant_text(figure.longest.begin));
+        if (!incident.of_start_up && !figure.is_minor &&
+            (figure.measure == sim::WaitMeasure::write_outage || figure.measure == sim::WaitMeasure::pause)) {
+          Duration& time = longest[{figure.client, figure.measure}];
+          time = std::max(time, figure.time);
+        }
+    for (const auto& [key, time] : longest)
+      require(text.find(" " + sim::short_duration(time)) != std::string::npos, "Result lacks a wait of " + key.first);
   }
 
   const sim::Result& result_;

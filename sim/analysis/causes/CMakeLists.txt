@@ -10,4 +10,4 @@ kafkasim_module(causes
     real_groups.cpp share_groups.cpp slow_records.cpp stalls.cpp step_order.cpp operations/compression.cpp operations/failover_causes.cpp
     operations/failover_delays.cpp operations/quotas.cpp operations/schemas.cpp operations/security.cpp
     operations/store_counts.cpp waits/state_details.cpp waits/wait_causes.cpp waits/wait_clauses.cpp
-    waits/slow_members.cpp waits/wait_completion.cpp)
+    waits/listed_causes.cpp waits/short_causes.cpp waits/slow_members.cpp waits/wait_completion.cpp)

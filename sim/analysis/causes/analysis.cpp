@@ -158,6 +158,7 @@ std::vector<StoryLine> analyze(const FactIndex& index, Result& result) {
   const std::size_t completed = analyzer.findings.size();
   find_real_group_problems(analyzer);
   for (std::size_t i = completed; i < analyzer.findings.size(); ++i) complete_finding(index, analyzer.findings[i]);
+  for (Finding& finding : analyzer.findings) add_short_causes(analyzer, finding);
   stable_order(analyzer.findings, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
   result.findings = std::move(analyzer.findings);
   add_alert_figures(index.view, result);  // again, because the findings have the delivery outages

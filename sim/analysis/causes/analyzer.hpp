@@ -96,6 +96,8 @@ void explain_slow_members(const Analyzer& analyzer, const std::vector<Finding*>&
 /// wait_completion.cpp: the last rule. Afterwards, the times of each state lie in the wait of its finding.
 void complete_waits(const Analyzer& analyzer, const std::vector<Finding*>& findings);
 
+/// short_causes.cpp: fills Finding::causes. It comes after all rules that change an explanation.
+void add_short_causes(const Analyzer& analyzer, Finding& finding);
 /// stalls.cpp: the time of the first StartFact of a member of the group, or kStart if there is none.
 Instant group_start(const Analyzer& analyzer, std::int32_t group);
 

@@ -582,6 +582,8 @@ constexpr Predicate kAll[] = {
 const Predicate* find_predicate(std::string_view name) {
   for (const Predicate& predicate : predicates::kAll)
     if (predicate.name == name) return &predicate;
+  for (const Predicate& predicate : cause_predicates())
+    if (predicate.name == name) return &predicate;
   return nullptr;
 }
 

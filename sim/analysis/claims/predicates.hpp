@@ -1,6 +1,7 @@
 // The predicates that clause_rules.cpp uses.
 #pragma once
 
+#include <span>
 #include <string_view>
 
 #include "sim/analysis/claims/run_states.hpp"
@@ -21,6 +22,9 @@ struct Predicate {
   bool is_state;
   bool (*holds)(const PredicateInput&);
 };
+
+/// Defined in cause_predicates.cpp: the predicates of Finding::causes.
+std::span<const Predicate> cause_predicates();
 
 /// Null if there is none with this name.
 const Predicate* find_predicate(std::string_view name);

@@ -123,6 +123,9 @@ class ProblemList {
       return !is_slight(problem) && problem.kind != SymptomKind::removed;
     };
     if (std::any_of(problems_.begin(), problems_.end(), is_harm)) std::erase_if(problems_, is_slight);
+    for (Problem& problem : problems_)
+      if (is_wait(problem)) add_short_episodes(result_, problem);
+    mark_consequences(result_, problems_);
     stable_order(problems_, [](const Problem& a, const Problem& b) { return a.rank > b.rank; });
     for (const Problem& problem : problems_) check_parts(problem);
     return std::move(problems_);
@@ -155,7 +158,7 @@ class ProblemList {
     problem.of_start_up = !own.empty() && std::all_of(own.begin(), own.end(), [&](std::size_t index) {
       return is_start_up_effect(result_, result_.findings[index]);
     });
-    problem.statement = measured.statement(partitions_of(problem));
+    problem.statement = measured.statement(problem.is_sum ? partitions_of(problem) : Message{});
     problem.rank = ranks_.measured(problem);
     if (problem.figure == Figure::split_keys && own.empty()) refer_to_other_partitioner(problem);
     if (problem.figure == Figure::pause) add_later_pauses(problem);
@@ -279,8 +282,7 @@ class ProblemList {
     }
   }
 
-  // "orders-0" or "2 of 6 partitions affected". It is empty unless the findings cover the problem. The incidents count
-  // the partitions of a wait, because its findings leave out those that waited much less.
+  // "orders-0" or "2 of 6 partitions affected". It is empty unless the findings cover the problem.
   Message partitions_of(const Problem& problem) {
     std::set<std::string> partitions, topics;
     for (const ProblemPart& part : problem.parts) {
@@ -295,7 +297,6 @@ class ProblemList {
         of += topic_sizes_[topic];
     if (partitions.empty() || problem.unexplained > 0 || of < std::ssize(partitions)) return {};
     if (of == 1) return {"problem.in-partition", {{"partition", *partitions.begin()}}};
-    if (!problem.is_sum) return {"problem.worst-partition"};
     return {"problem.in-partitions", {{"count", partitions.size()}, {"of", of}}};
   }
 

@@ -13,6 +13,11 @@ std::vector<Problem> list_problems(const Result& result);
 /// have its problems and its story.
 void complete_incidents(Result& result);
 
+/// Defined in wait_episodes.cpp: fills the short parts of a wait, and completes its statement.
+void add_short_episodes(const Result& result, Problem& problem);
+/// Defined in wait_episodes.cpp: sets Problem::is_consequence, and ranks such a wait below its cause.
+void mark_consequences(const Result& result, std::vector<Problem>& problems);
+
 /// Defined in record_parts.cpp: adds what only the whole problem shows. That is a last sentence that all parts share,
 /// or a last part without findings.
 void complete_record_parts(const Result& result, Problem& problem);

@@ -3,7 +3,7 @@ kafkasim_module(text
   DEPENDS util
   HOT catalogue.cpp message.cpp
   SOURCES catalogue_commands.cpp catalogue_control.cpp catalogue_facts.cpp catalogue_findings.cpp catalogue_load.cpp
-    catalogue_diagram.cpp
+    catalogue_causes.cpp catalogue_diagram.cpp
     catalogue_mirror.cpp catalogue_operations.cpp catalogue_outside.cpp catalogue_quotas.cpp catalogue_rules.cpp
     catalogue_schemas.cpp catalogue_security.cpp catalogue_shares.cpp catalogue_story.cpp catalogue_summary.cpp
     catalogue_pictures.cpp

@@ -58,6 +58,7 @@ const std::vector<Template>& templates();
 
 /// The parts of the catalogue, one for each file catalogue_*.cpp.
 std::span<const Template> fact_templates();
+std::span<const Template> cause_templates();
 std::span<const Template> finding_templates();
 std::span<const Template> rule_templates();
 std::span<const Template> load_templates();

@@ -71,12 +71,11 @@ FirstProblem first_problem(const Result& result, const std::vector<PauseChart>& 
   std::vector<bool> is_in_incident(result.problems.size());
   for (const Incident& incident : result.incidents) {
     if (!incident.of_start_up && incident.rank > first.rank) first = problem_of(incident);
-    for (const std::vector<std::size_t>* problems : {&incident.measured_problems, &incident.explained_problems})
-      for (const std::size_t problem : *problems) is_in_incident[problem] = true;
+    for (const std::size_t problem : incident.measured_problems) is_in_incident[problem] = true;
   }
   for (std::size_t i = 0; i < result.problems.size(); ++i) {
     const Problem& problem = result.problems[i];
-    if (is_in_incident[i] || problem.of_start_up || is_slight(problem) || problem.rank <= first.rank) continue;
+    if (is_in_incident[i] || problem.is_consequence || problem.of_start_up || is_slight(problem) || problem.rank <= first.rank) continue;
     first = {picture_of(problem, pauses), problem.client, problem.rank};
   }
   return first;

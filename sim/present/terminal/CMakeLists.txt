@@ -2,7 +2,7 @@
 kafkasim_module(terminal
   DEPENDS reader replay result
   SOURCES coverage_text.cpp summary_result.cpp
-    incident_entries.cpp incident_grid.cpp incident_text.cpp
+    result_entries.cpp
     command_text.cpp drill_setup.cpp drill_text.cpp progress.cpp
     seeds_text.cpp shell_text.cpp summary_alerts.cpp summary_assignment.cpp summary_charts.cpp
     anki_cards.cpp record_boxes.cpp summary_story.cpp

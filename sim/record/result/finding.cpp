@@ -57,6 +57,7 @@ void Explanation::append(const Explanation& deeper) {
   evidence.insert(deeper.evidence.begin(), deeper.evidence.end());
   impairments.insert(deeper.impairments.begin(), deeper.impairments.end());
   if (cause == Cause::unknown) cause = deeper.cause;
+  if (samples.empty()) samples = deeper.samples;
   if (!host) host = deeper.host;
   if (!partition.topic.known()) partition = deeper.partition;
 }

@@ -15,6 +15,13 @@
 
 namespace kafkasim::sim {
 
+/// One sample of a root of the wait graph, and the part of a wait that it stands for.
+struct WaitSample {
+  WaitId root = 0;
+  std::uint32_t sample = 0;
+  Duration time{};
+};
+
 /// The steps of a finding. Each one states a recorded fact, so they are true even if the cause is unknown. The history
 /// of the records proves the cause of a loss, a duplicate or a wrong order. The cause of a wait only classifies its
 /// states.
@@ -26,6 +33,7 @@ struct Explanation {
   std::optional<HostIndex> host{};      // the producer, member, broker or queue whose behaviour decided
   TopicPartition partition{};           // where it was decided
   std::vector<Cause> lesser_causes{};   // of the shorter steps of a wait
+  std::vector<WaitSample> samples{};    // of a wait, until the analysis has chosen Finding::causes from them
 
   /// The clauses of all steps.
   Message reason() const;

@@ -49,11 +49,7 @@ struct ExplainedWait {
   Span span{};
   bool is_longest = false;  // of its figure
   Finding finding{};
-  /// In the order of time, and without the states that an earlier wait of the incident has.
-  std::vector<Message> sentences{};
-
-  /// The begin of the first state in its sentences, but not before the wait begins.
-  Instant first_told() const;
+  std::vector<Message> sentences{};  // wait_states() of the finding
 };
 
 /// A line of the timeline.
@@ -67,11 +63,10 @@ struct Incident {
   /// All its waits belong to the start-up of one group. Only such an incident can overlap another one.
   bool of_start_up = false;
   std::vector<IncidentFigure> figures{};  // producers first; those of one client follow each other
-  std::vector<ExplainedWait> waits{};     // in the order of their sentences
-  /// The event before it, and the events with which further waits begin. They are no claim of a cause.
+  std::vector<ExplainedWait> waits{};     // in the order of the figures
+  /// The timeline entries at its begin, and those that its waits cite. They are no claim of a cause.
   std::vector<IncidentEvent> events{};
-  /// In Result::problems: those whose total is one of its figures, and those that its sentences explain as well.
-  std::vector<std::size_t> measured_problems{}, explained_problems{};
+  std::vector<std::size_t> measured_problems{};  // in Result::problems: their total is one of its figures
   std::int64_t rank = 0;  // comparable with Problem::rank
 
   Duration longest_wait() const;
@@ -85,8 +80,5 @@ Duration shared_time(Span a, Span b);
 
 /// The time from the first to the last moment of the state that a sentence reports. Empty if it gives no time.
 std::optional<Span> times_of(const Message& sentence);
-
-/// The pauses of a group that overlap `during`, for a variant that has no incident then. `like` gives the group.
-IncidentFigure brief_pauses(const Result& result, const IncidentFigure& like, Span during);
 
 }  // namespace kafkasim::sim

@@ -66,6 +66,11 @@ const std::vector<Finding>& findings_of(const Result& result, const Problem& pro
   return problem.kind == SymptomKind::controller ? result.controller_outages : result.findings;
 }
 
+std::vector<Message> episode_causes(const Problem& problem, const ProblemPart& episode) {
+  if (!episode.reasons.empty() || problem.kind == SymptomKind::controller) return episode.reasons;
+  return {{"problem.no-listed-cause"}};
+}
+
 std::vector<std::string> problem_details(const Problem& problem) {
   std::vector<std::string> lines;
   if (problem.is_sum) {
@@ -73,23 +78,10 @@ std::vector<std::string> problem_details(const Problem& problem) {
     if (!problem.remarks.empty()) lines.push_back(reason_sentences(problem.remarks));
     return lines;
   }
-  if (problem.parts.empty() || problem.parts[0].reasons.empty()) lines.push_back(say("problem.no-cause"));
-  std::set<std::string> told;  // an episode with the same kinds of states as an earlier one is left out
-  std::int64_t more = 0;
-  for (const ProblemPart& part : problem.parts) {
-    const bool is_first = &part == problem.parts.data();
-    const std::string states{part.reasons.empty() ? "" : part.reasons.front().key()};
-    if (told.size() == kMaxShownParts || !told.insert(states).second || (!is_first && !is_time(problem.kind))) {
-      ++more;
-      continue;
-    }
-    if (!is_first)
-      lines.push_back(say(is_concurrent(problem, part) ? "problem.concurrent" : "problem.episode",
-                          {{"time", Duration{part.amount}}, {"from", part.span.begin}}));
-    for (const Message& reason : part.reasons) lines.push_back((is_first ? "" : "  ") + reason_sentences({reason}));
-  }
-  if (more > 0)
-    lines.push_back(say(is_time(problem.kind) ? "problem.more-episodes" : "problem.more-cases", {{"count", more}}));
+  if (problem.parts.empty()) return {say("problem.no-cause")};
+  for (const Message& cause :
+       is_wait(problem) ? episode_causes(problem, problem.short_parts.front()) : problem.parts.front().reasons)
+    lines.push_back(cause.sentence());
   return lines;
 }
 

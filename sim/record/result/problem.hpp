@@ -18,6 +18,7 @@ struct ProblemPart {
   std::vector<std::size_t> findings;  // in Result::findings, the largest first; it may be empty; see findings_of()
   std::vector<Message> reasons{};     // the history of the records, or the states of the wait in the order of time
   Span span{};
+  Message statement{};  // of a short part of a wait
 };
 
 struct Problem {
@@ -30,12 +31,18 @@ struct Problem {
   bool is_sum = true;
   std::vector<ProblemPart> parts{};  // the largest first
   std::int64_t unexplained = 0;
+  /// What the summary tells, with short_causes() as the reasons. A sum merges the parts with the same sentences. A wait
+  /// has its longest episode for each fault.
+  std::vector<ProblemPart> short_parts{};
   Message statement{};
   std::vector<Message> remarks{};  // sentences on all parts together
   bool of_start_up = false;  // only the start-up of a group has caused it
+  bool is_consequence = false;  // it is a wait that an outage, a pause or a worse wait explains
   /// Larger is worse, also between runs. It weighs the size as well as the kind.
   std::int64_t rank = 0;
 };
+
+inline bool is_wait(const Problem& problem) { return is_time(problem.kind) || problem.kind == SymptomKind::lag; }
 
 /// Whether the problem is worth an entry only if there is no other: a short median latency, or a pending cleanup.
 bool is_slight(const Problem& problem);
@@ -45,6 +52,9 @@ bool is_concurrent(const Problem& problem, const ProblemPart& episode);
 
 /// The findings to which the parts of the problem refer.
 const std::vector<Finding>& findings_of(const Result& result, const Problem& problem);
+
+/// The sentences below a short part of a wait: its causes, or else a pointer to `why --all`.
+std::vector<Message> episode_causes(const Problem& problem, const ProblemPart& episode);
 
 /// The lines below the problem's statement, each of one or more sentences.
 std::vector<std::string> problem_details(const Problem& problem);

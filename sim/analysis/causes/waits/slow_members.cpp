@@ -200,6 +200,7 @@ class SlowMembers {
     if (spec_of(overload.member).workers.threads > 0) clause.set({"threads", threads});
     FindingStep& step = rates != nullptr ? *rates : finding.explanation.steps.emplace_back(Message{});
     step.clause = std::move(clause);
+    step.hosts = {overload.member};
     step.rates = FindingStep::Rates::capacity;
     step.rate_period = {first.at, last.at};
     stated_time_ = last.per_record;

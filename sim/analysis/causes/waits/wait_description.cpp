@@ -458,7 +458,9 @@ class WaitDescription {
 
 Explanation describe_wait(const Analyzer& analyzer, const std::vector<WaitSlice>& slices, Slices kind,
                           ListedFaults faults, ShortPhases short_phases) {
-  return WaitDescription{analyzer, slices, kind}.describe(faults, short_phases);
+  Explanation explanation = WaitDescription{analyzer, slices, kind}.describe(faults, short_phases);
+  keep_samples(slices, explanation);
+  return explanation;
 }
 
 }  // namespace kafkasim::sim

@@ -23,6 +23,9 @@ enum class ListedFaults : std::uint8_t { all, of_main_cause };
 /// Whether the description also has the leading states of phases that are too short to be a cause.
 enum class ShortPhases : std::uint8_t { omitted, shown };
 
+/// Defined in short_causes.cpp: keeps a few hundred of the slices for add_short_causes().
+void keep_samples(const std::vector<WaitSlice>& slices, Explanation& explanation);
+
 /// The cause is that of the states which held for the longest time. States that held only briefly are left out.
 Explanation describe_wait(const Analyzer& analyzer, const std::vector<WaitSlice>& slices, Slices kind,
                           ListedFaults faults, ShortPhases short_phases = ShortPhases::omitted);

@@ -6,7 +6,6 @@
 #include "sim/analysis/problems/problem_ranks.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/why/answer.hpp"
-#include "sim/present/terminal/incident_entries.hpp"
 #include "sim/record/result/incident.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
@@ -79,18 +78,6 @@ TEST_CASE("a later and shorter incident has its own figures and states", "[incid
   CHECK(later.partitions.size() == 2);
   CHECK(later.all_partitions == 4);
   CHECK(!result.incidents[1].waits.at(0).sentences.empty());
-}
-
-TEST_CASE("the variants of an incident share an entry, and so do its repeats", "[incidents]") {
-  const std::vector<Result> results = run_with(
-      "consumers: { g: { topics: [t], members: 2 } }\n"
-      "timeline: [{ at: 5s, sleep: g/1, for: 2s }, { at: 15s, sleep: g/2, for: 3s }, { at: 25s, sleep: g/1, for: 2s "
-      "}]\n"
-      "variants: { two: {}, three: { consumers.g.members: 3 } }\n");
-  const std::vector<IncidentEntry> entries = incident_entries(results);
-  REQUIRE(entries.size() == 1);
-  CHECK(entries[0].by_variant[0].size() == 3);
-  CHECK(entries[0].by_variant[1].size() == 3);
 }
 
 TEST_CASE("the problem of lost records says that a group had received them", "[incidents]") {

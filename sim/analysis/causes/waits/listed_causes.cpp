@@ -1,0 +1,463 @@
+#include "sim/analysis/causes/waits/listed_causes.hpp"
+
+#include <algorithm>
+
+#include "sim/analysis/causes/slow_records.hpp"
+#include "sim/record/facts/control_facts.hpp"
+#include "sim/record/recorder/activity.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+
+namespace kafkasim::sim {
+namespace listed_causes {
+
+using Chain = const ChainFacts&;
+
+ListedCause worded(Message sentence, TopicPartition tp = {}) {
+  return {ListedCause::Kind::worded, FindingStep{std::move(sentence)}, tp};
+}
+
+// --- Words that several sentences share
+
+// The condition of a host that has this fault. `peer` names the machines from which a network partition separates it.
+Message condition(const Impairment& fault, std::string_view peer = {}) {
+  if (fault.kind == ImpairmentKind::partitioned)
+    return {"cause.isolated", {{"peer", peer.empty() ? Message{} : Message{peer}}}};
+  return {fault.kind == ImpairmentKind::frozen ? "cause.frozen" : "cause.down"};
+}
+
+// A sentence on a partition. An internal partition also gets its role.
+Message about(const FactIndex& index, std::string_view id, TopicPartition tp,
+              std::initializer_list<MessageArgument> arguments) {
+  Message sentence{id, arguments};
+  sentence.set({"partition", index.name(tp)});
+  if (tp.topic == index.view.names().offsets_topic) sentence.set({"role", Message{"cause.group-coordinator"}});
+  if (tp.topic == index.view.names().transactions_topic) sentence.set({"role", Message{"cause.txn-coordinator"}});
+  return sentence;
+}
+
+bool has_broker(const std::vector<BrokerId>& brokers, BrokerId id) {
+  return std::count(brokers.begin(), brokers.end(), id) > 0;
+}
+
+// The first change from `at` on that takes the leadership from a broker, or else its place in the ISR.
+const PartitionFact* removal_of(Chain chain, TopicPartition tp, HostIndex host, bool as_leader) {
+  const BrokerId broker = chain.analyzer.index.host_fact(host).broker;
+  for (const PartitionFact& fact : chain.analyzer.index.partition_facts(tp).changes)
+    if (const PartitionRegistration& after = fact.change.after;
+        fact.stamp.at >= chain.at && (as_leader ? after.leader != broker : !has_broker(after.isr, broker)))
+      return fact.stamp.at <= later(chain.until, 1s) ? &fact : nullptr;
+  return nullptr;
+}
+
+// --- Partitions
+
+// The changes around a time in which a partition has no leader, or else too small an ISR.
+struct Unavailability {
+  const PartitionFact *first = nullptr, *last = nullptr;
+  Instant end = kNever;
+};
+
+Unavailability unavailability(const FactIndex& index, TopicPartition tp, Instant at, bool of_leader) {
+  Unavailability found;
+  for (const PartitionFact& fact : index.partition_facts(tp).changes) {
+    const PartitionRegistration& after = fact.change.after;
+    const bool holds = of_leader ? !after.leader.known() : after.leader.known() && std::ssize(after.isr) < fact.min_isr;
+    if (fact.stamp.at > at && (!holds || found.first == nullptr)) {
+      found.end = fact.stamp.at;
+      break;
+    }
+    found = holds ? Unavailability{found.first != nullptr ? found.first : &fact, &fact} : Unavailability{};
+  }
+  return found;
+}
+
+ListedCause only_replica(const FactIndex& index, TopicPartition tp, Instant at) {
+  const PartitionRegistration* partition = index.served_registration(tp, at);
+  if (partition == nullptr || partition->replicas.size() != 1) return {};
+  const HostIndex broker = index.host_of(partition->replicas.front());
+  // The partition stays offline until the broker has started and registered.
+  const ImpairmentId outage = index.outage_of(broker, at - 30s, at);
+  if (!outage) return {};
+  const Impairment& fault = index.facts.impairments[*outage];
+  return worded(about(index, "cause.only-replica", tp,
+                      {{"host", index.name(broker)},
+                       {"condition", condition(fault)},
+                       {"from", fault.begin.at},
+                       {"to", fault.end.at}}),
+                tp);
+}
+
+ListedCause no_leader(const FactIndex& index, TopicPartition tp, Instant at) {
+  const Unavailability offline = unavailability(index, tp, at, true);
+  if (offline.first == nullptr) return {};
+  if (ListedCause single = only_replica(index, tp, at); single.step) return single;
+  std::vector<HostIndex> last_in_sync;
+  for (const BrokerId id : offline.first->change.before.isr) last_in_sync.push_back(index.host_of(id));
+  return worded(about(index, "cause.no-leader", tp,
+                      {{"from", offline.first->stamp.at}, {"to", offline.end}, {"last", index.names(last_in_sync)}}),
+                tp);
+}
+
+// The error with which a leader rejected the batches of the producer in that time.
+Message rejection(const FactIndex& index, HostIndex producer, TopicPartition tp, Span during) {
+  for (const ErrorCode error : {ErrorCode::NOT_ENOUGH_REPLICAS, ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND})
+    for (const FailureFact& failure : index.facts.failures)
+      if (failure.host == producer && failure.broker_error == error && failure.stamp.at <= during.end &&
+          failure.last >= during.begin && std::count(failure.partitions.begin(), failure.partitions.end(), tp) > 0)
+        return {"cause.rejected", {{"error", name(error)}}};
+  return {};
+}
+
+ListedCause below_min_isr(const FactIndex& index, const Wait& root, TopicPartition tp, Instant at) {
+  const Unavailability small = unavailability(index, tp, at, false);
+  if (small.first == nullptr || alters_settings(index)) return {};
+  std::vector<HostIndex> missing;
+  for (const BrokerId id : small.first->change.after.replicas) {
+    bool was_in_isr = false;
+    for (const PartitionFact* fact = small.first; fact <= small.last; ++fact)
+      was_in_isr = was_in_isr || has_broker(fact->change.after.isr, id);
+    if (!was_in_isr) missing.push_back(index.host_of(id));
+  }
+  const Span span{small.first->stamp.at, small.end};
+  return worded(about(index, "cause.min-isr", tp,
+                      {{"missing", index.names(missing)},
+                       {"minimum", index.describe_min_isr(tp, small.first->min_isr)},
+                       {"from", span.begin},
+                       {"to", span.end},
+                       {"effect", root.kind == WaitKind::consume ? Message{} : rejection(index, root.host, tp, span)}}),
+                tp);
+}
+
+const Wait& root_of(Chain chain) { return chain.analyzer.wait(chain.chain.front()); }
+
+ListedCause offline_partition(Chain chain) {
+  const FactIndex& index = chain.analyzer.index;
+  if (const Wait* wait = chain.find(WaitKind::no_leader)) return no_leader(index, wait->partition, chain.at);
+  const Wait* wait = chain.find(WaitKind::min_isr);
+  return wait == nullptr ? ListedCause{} : below_min_isr(index, root_of(chain), wait->partition, chain.at);
+}
+
+// --- Brokers and controllers
+
+// The time at which a controller began the session of a broker again, after the broker had failed. kNever without one.
+Instant session_restart(Chain chain, Instant failure, const DecisionFact& expiry) {
+  const ControlFacts& control = chain.analyzer.index.control();
+  Instant restart = control.zookeeper ? control.zookeeper_recovered : kStart;
+  for (const ControlOutage& outage : control.outages)
+    if (!control.zookeeper && outage.end.at <= chain.at) restart = outage.end.at;
+  const bool has_whole_session = expiry.stamp.at - restart >= Duration{expiry.decided.limit} - 100ms;
+  return restart > failure && restart <= chain.at && has_whole_session ? restart : kNever;
+}
+
+ListedCause missing_controller(Chain chain) {
+  const ControlOutage* outage = chain.analyzer.index.control_outage_before(chain.at);
+  if (outage == nullptr || chain.find(WaitKind::controller) == nullptr || chain.find(WaitKind::stale_leader) != nullptr)
+    return {};
+  Message task;
+  const FactIndex& index = chain.analyzer.index;
+  if (const Wait* change = chain.find(WaitKind::isr_change); change != nullptr && change->observed == 0)
+    task = {"cause.to-remove", {{"host", index.name(change->peer)}}};
+  if (const Wait* failover = chain.find(WaitKind::failover))
+    task = about(index, "cause.to-replace", failover->partition, {{"host", index.name(failover->host)}});
+  return worded({"cause.no-controller", {{"from", outage->begin().at}, {"to", outage->end.at}, {"task", task}}});
+}
+
+ListedCause failed_leader(Chain chain) {
+  const FactIndex& index = chain.analyzer.index;
+  const Wait* wait = chain.find(WaitKind::failover);
+  if (wait == nullptr || chain.fault == nullptr || !is_host_outage(chain.fault->kind) || chain.fault->cause) return {};
+  if (ListedCause single = only_replica(index, wait->partition, chain.at); single.step) return single;
+  const Impairment& fault = *chain.fault;
+  const MessageArgument host{"host", index.name(wait->host)};
+  const PartitionFact* removal = removal_of(chain, wait->partition, wait->host, true);
+  const DecisionId expiry = removal == nullptr ? std::nullopt
+                                               : chain.decision(wait->host, {Decision::broker_session_expired},
+                                                                removal->stamp.at - 1s, removal->stamp.at);
+  if (removal == nullptr || (!ends_process(fault.kind) && !expiry))
+    return worded(about(index, "cause.leader-kept", wait->partition,
+                        {host, {"condition", condition(fault)}, {"from", fault.begin.at}, {"to", fault.end.at}}),
+                  wait->partition);
+  if (const Instant restart = expiry ? session_restart(chain, fault.begin.at, index.facts.decisions[*expiry]) : kNever;
+      restart != kNever)
+    return worded(about(index, index.mode_id("cause.new-session"), wait->partition,
+                        {host, {"restart", restart}, {"at", removal->stamp.at}}),
+                  wait->partition);
+  const bool restarts = ends_process(fault.kind) && later(fault.end.at, 500ms) < removal->stamp.at;
+  return worded(about(index, "cause.leader", wait->partition,
+                      {host,
+                       {"condition", restarts ? Message{"cause.restarting"} : condition(fault)},
+                       {"expiry", expiry ? Message{"cause.expiry"} : Message{}},
+                       {"at", removal->stamp.at}}),
+                wait->partition);
+}
+
+ListedCause failed_follower(Chain chain) {
+  const FactIndex& index = chain.analyzer.index;
+  const Wait* wait = chain.find(WaitKind::follower);
+  if (wait == nullptr || wait->observed != 0 || chain.fault == nullptr || chain.find(WaitKind::min_isr) != nullptr)
+    return {};
+  const Impairment& fault = *chain.fault;
+  const MessageArgument host{"host", index.name(wait->peer)};
+  if (!is_host_outage(fault.kind))
+    return worded(
+        about(index, "cause.slow-follower", wait->partition,
+              {host, {"fault", index.describe(static_cast<std::size_t>(&fault - index.facts.impairments.data()))}}),
+        wait->partition);
+  // A leader that cannot reach the controller cannot change its ISR, but the fault is then not the follower's.
+  if (const Wait* controller = chain.find(WaitKind::controller);
+      controller != nullptr && controller->host == wait->host)
+    return fault.kind != ImpairmentKind::partitioned ? ListedCause{}
+                                                     : worded(about(index, "cause.isr-not-changed", wait->partition,
+                                                                    {host, {"leader", index.name(wait->host)}}),
+                                                              wait->partition);
+  if (fault.kind != ImpairmentKind::partitioned && fault.host != wait->peer) return {};
+  const PartitionFact* removal = removal_of(chain, wait->partition, wait->peer, false);
+  const MessageArgument state{"condition", condition(fault, "cause.from-leader")};
+  if (removal != nullptr && removal->stamp.at <= fault.end.at &&
+      !has_broker(removal->change.after.isr, index.host_fact(wait->peer).broker) &&
+      removal->change.after.leader == removal->change.before.leader)
+    return worded(about(index, "cause.follower", wait->partition, {host, state, {"at", removal->stamp.at}}),
+                  wait->partition);
+  return worded(about(index, "cause.follower-kept", wait->partition,
+                      {host, state, {"from", fault.begin.at}, {"to", fault.end.at}}),
+                wait->partition);
+}
+
+// The client gets no response from the former leader, or that broker does not know of its successor.
+ListedCause former_leader(Chain chain) {
+  const FactIndex& index = chain.analyzer.index;
+  const Wait* wait = chain.find(WaitKind::stale_leader);
+  if (wait == nullptr || chain.fault == nullptr || !is_host_outage(chain.fault->kind)) return {};
+  const MessageArgument host{"host", index.name(wait->host)}, peer{"peer", index.name(wait->peer)};
+  if (chain.find(WaitKind::controller) != nullptr)
+    return chain.fault->kind == ImpairmentKind::partitioned && chain.at < chain.fault->end.at
+               ? worded(about(index, "cause.unaware-leader", wait->partition, {host, peer}), wait->partition)
+               : ListedCause{};
+  const Wait* request = chain.find(WaitKind::request);
+  if (request == nullptr || request->peer != wait->peer) return {};
+  for (const DisconnectFact& loss : index.facts.disconnects)
+    if (loss.client == wait->host && loss.broker == wait->peer && loss.request_timeout > Duration{} &&
+        loss.stamp.at >= chain.at && loss.stamp.at - loss.request_timeout <= chain.at &&
+        loss.stamp.at <= later(chain.until, 1s))
+      return worded({"cause.request-timeout", {host, peer, {"time", loss.request_timeout}, {"at", loss.stamp.at}}});
+  if (chain.fault->kind != ImpairmentKind::frozen && chain.fault->kind != ImpairmentKind::partitioned) return {};
+  return worded(
+      {"cause.no-response", {host, peer, {"condition", condition(*chain.fault)}, {"to", chain.fault->end.at}}});
+}
+
+// --- Members
+
+ListedCause member_session(Chain chain) {
+  const FactIndex& index = chain.analyzer.index;
+  const Impairment* fault = chain.fault;
+  const Wait* session = nullptr;
+  for (const WaitKind kind : {WaitKind::session, WaitKind::static_session, WaitKind::share_session})
+    if (session == nullptr) session = chain.find(kind);
+  if (fault == nullptr || !is_host_outage(fault->kind)) return {};
+  // An isolated owner waits for its brokers, but the expiry of its session ends the wait.
+  const Wait* request = chain.find(WaitKind::request);
+  const bool is_isolated_owner = session == nullptr && fault->kind == ImpairmentKind::partitioned &&
+                                 request != nullptr && index.host_fact(request->host).kind == HostFact::Kind::consumer;
+  if (session == nullptr && !is_isolated_owner) return {};
+  const HostIndex member = session != nullptr ? session->host : request->host;
+  const DecisionId removal = chain.decision(
+      member, {Decision::member_session_expired, Decision::member_rejoin_timed_out}, chain.at, later(chain.until, 1s));
+  const MessageArgument host{"host", index.name(member)};
+  const MessageArgument state{"condition", condition(*fault, "cause.from-coordinator")};
+  if (!removal)
+    return session == nullptr
+               ? ListedCause{}
+               : worded({"cause.member-kept", {host, state, {"from", fault->begin.at}, {"to", fault->end.at}}});
+  const DecisionFact& fact = index.facts.decisions[*removal];
+  const bool expires = fact.decided.decision == Decision::member_session_expired;
+  Message sentence{"cause.member", {host, state, {"expiry", expires ? Message{"cause.expiry"} : Message{}}}};
+  if (expires && session != nullptr && session->kind == WaitKind::session && ends_process(fault->kind) &&
+      fault->end.at < fact.stamp.at)
+    sentence = {"cause.new-member-id", {host, {"restart", fault->end.at}}};
+  sentence.set({"at", fact.stamp.at});
+  // A new coordinator begins each session again.
+  if (const std::int32_t group = index.host_fact(member).spec; !index.group_spec(group).share() && expires)
+    for (const LeaderTerm& term :
+         index.partition_facts(index.facts.groups[static_cast<std::size_t>(group)].offsets_partition).terms)
+      if (term.stamp > fault->begin && term.stamp < fact.stamp) sentence.set({"renewed", term.stamp.at});
+  return worded(std::move(sentence));
+}
+
+ListedCause missed_poll(Chain chain) {
+  if (!chain.is_busy() || chain.details.cause != Cause::poll_interval_exceeded) return {};
+  for (const std::size_t id : chain.analyzer.decisions_about(chain.state->host))
+    for (const FindingStep& step : chain.details.steps)
+      if (const DecisionFact& fact = chain.analyzer.facts.decisions[id];
+          step.decision == Decision::poll_interval_exceeded && fact.stamp == step.stamp)
+        return {ListedCause::Kind::worded, late_poll(chain.analyzer, fact)};
+  return {};
+}
+
+ListedCause rebalance_step(Chain chain) {
+  using enum WaitKind;
+  const bool is_awaited = chain.find(rebalance) != nullptr || chain.reconciles();
+  for (const WaitKind kind : {listener, initial_delay, heartbeat, member_heartbeat, target_assignment, share_joining})
+    if (const Wait* state = chain.find(kind)) return {.kind = ListedCause::Kind::rebalance, .state = state};
+  for (const WaitKind kind : {processing, between_polls, retrying_record, committing})
+    if (const Wait* state = chain.find(kind); state != nullptr && is_awaited)
+      return {.kind = ListedCause::Kind::rebalance, .state = state};
+  return {};
+}
+
+ListedCause busy_member(Chain chain) {
+  if (!chain.is_state(WaitKind::processing) || chain.find(WaitKind::call) != nullptr) return {};
+  Explanation slow;
+  if (const SlowWork work = chain.slow_record_of(*chain.state); work.attempts > 0) {
+    cite_slow_work(chain.analyzer.index, work, slow);
+    return {ListedCause::Kind::worded, slow.steps.front()};
+  }
+  return {.kind = ListedCause::Kind::busy_member, .state = chain.state};
+}
+
+// --- Clients, links, disks and quotas
+
+ListedCause open_transaction(Chain chain) {
+  const Wait* wait = chain.find(WaitKind::transaction);
+  if (wait == nullptr) return {};
+  const FactIndex& index = chain.analyzer.index;
+  Message sentence = about(index, "cause.transaction", wait->partition, {{"host", index.name(wait->host)}});
+  if (chain.fault != nullptr && is_process_outage(chain.fault->kind) && chain.has_client_fault())
+    sentence.set({"condition", condition(*chain.fault)});
+  for (const AbortFact& abort : index.producer_facts(wait->host).aborts)
+    if (abort.by == AbortFact::By::timeout && abort.transactions == 1 && abort.stamp.at >= chain.at &&
+        abort.stamp.at <= later(chain.until, 1s))
+      sentence.set({"at", abort.stamp.at}).set({"time", abort.timeout});
+  return worded(std::move(sentence), wait->partition);
+}
+
+// The bytes per second that a producer passes to send(), or else all producers of a topic. 0 unless that is constant.
+std::int64_t offered_bytes(const FactIndex& index, const ProducerSpec* only, const std::string& topic) {
+  for (const Entry& entry : index.view.scenario().timeline)
+    if (entry.is<verbs::Rate>()) return 0;
+  std::int64_t bytes = 0;
+  for (const ProducerSpec& spec : index.view.scenario().producers) {
+    if (only != nullptr ? &spec != only : std::count(spec.topics.begin(), spec.topics.end(), topic) == 0) continue;
+    const bool is_constant = spec.rate.kind == RateSpec::Kind::even || spec.rate.kind == RateSpec::Kind::poisson;
+    if (!is_constant || (only == nullptr && (spec.topics.size() > 1 || spec.stop || spec.count || spec.has_start)))
+      return 0;
+    bytes += mean_time(spec.value_size).count() * spec.rate.per_1000s / 1000;
+  }
+  return bytes;
+}
+
+ListedCause limit_of_bytes(Chain chain) {
+  const FactIndex& index = chain.analyzer.index;
+  const Wait* wait = nullptr;
+  for (const WaitKind kind : {WaitKind::bandwidth, WaitKind::produce_quota, WaitKind::fetch_quota})
+    if (wait == nullptr) wait = chain.find(kind);
+  if (wait == nullptr) return {};
+  Message sentence{"cause.limit", {{"limit", chain.analyzer.step_of(*wait).clause}}};
+  const bool is_producer = index.host_fact(wait->host).kind == HostFact::Kind::producer;
+  const TopicId topic = root_of(chain).partition.topic;
+  if (!is_producer && !topic.known()) return worded(std::move(sentence));
+  const std::int64_t offered = is_producer ? offered_bytes(index, &index.producer_spec(wait->host), "")
+                                           : offered_bytes(index, nullptr, index.view.names().topic(topic));
+  // Below the limit, other traffic has filled the link or the quota.
+  if (offered > (wait->kind == WaitKind::bandwidth ? wait->limit / 8 : wait->limit) / 10 * 9)
+    sentence.set({"offered", Bytes{offered}})
+        .set(is_producer ? MessageArgument{"host", index.name(wait->host)}
+                         : MessageArgument{"topic", index.view.names().topic(topic)});
+  return worded(std::move(sentence));
+}
+
+// A fault on the way of a client, or of the client itself. What TCP adds after its end counts for it too.
+ListedCause plain_fault(Chain chain) {
+  const FactIndex& index = chain.analyzer.index;
+  const Impairment* fault = chain.fault;
+  if (fault == nullptr || chain.find(WaitKind::stale_leader) != nullptr || chain.find(WaitKind::min_isr) != nullptr ||
+      chain.is_state(WaitKind::processing))
+    return {};
+  const MessageArgument from{"from", fault->begin.at}, to{"to", fault->end.at};
+  if (const Wait* request = chain.find(WaitKind::request);
+      request != nullptr && fault->kind == ImpairmentKind::partitioned)
+    return worded({"cause.cut", {{"host", index.name(request->host)}, {"peer", index.name(request->peer)}, from, to}});
+  if (is_process_outage(fault->kind) && !fault->cause && fault->kind != ImpairmentKind::exited)
+    return worded({chain.find(WaitKind::no_members) != nullptr ? "cause.no-members" : "cause.stopped",
+                   {{"host", index.name(fault->host)}, {"condition", condition(*fault)}, from, to}});
+  return {ListedCause::Kind::worded,
+          index.fault_step(static_cast<std::size_t>(fault - index.facts.impairments.data()))};
+}
+
+// A setting or the application itself makes the records wait. The sentence is that of the state.
+ListedCause configured_wait(Chain chain) {
+  using enum WaitKind;
+  constexpr WaitKind kStates[] = {linger,
+                                  in_flight_limit,
+                                  fetch_min_bytes,
+                                  fetch_size,
+                                  queue_backoff,
+                                  partition_unknown,
+                                  topic_missing,
+                                  not_started,
+                                  between_polls,
+                                  committing,
+                                  paused,
+                                  retrying_record,
+                                  restoring,
+                                  pending_offsets,
+                                  unreadable_record,
+                                  request_quota,
+                                  request_queue,
+                                  disk,
+                                  cold_read,
+                                  encrypting,
+                                  copying,
+                                  loading_logs,
+                                  applying_metadata,
+                                  follower_high_watermark,
+                                  share_lock,
+                                  share_lock_limit,
+                                  share_held_batch,
+                                  hanging_transaction,
+                                  schema_lookup};
+  const bool is_far = chain.is_state(network) && Duration{chain.state->limit} >= 2ms;
+  if (chain.state == nullptr || (!is_far && std::count(std::begin(kStates), std::end(kStates), chain.state->kind) == 0))
+    return {};
+  const FindingStep& step = chain.analyzer.step_of(*chain.state);
+  return step ? ListedCause{ListedCause::Kind::worded, step, chain.state->partition} : ListedCause{};
+}
+
+// The first one that applies decides.
+constexpr ListedCause (*kList[])(Chain) = {missing_controller, offline_partition, failed_leader,  member_session,
+                                           limit_of_bytes,     failed_follower,   former_leader,  open_transaction,
+                                           missed_poll,        plain_fault,       rebalance_step, busy_member,
+                                           configured_wait};
+
+}  // namespace listed_causes
+
+ListedCause listed_cause(const ChainFacts& facts) {
+  for (const auto cause_in : listed_causes::kList)
+    if (ListedCause cause = cause_in(facts); cause.kind != ListedCause::Kind::none) return cause;
+  return {};
+}
+
+ListedCause unavailable_partition(const Analyzer& analyzer, const Wait& root, Instant at) {
+  const FactIndex& index = analyzer.index;
+  if (root.partition.partition < 0 || outdated_at(index.facts.outdated_metadata, at) != nullptr ||
+      index.topic_deletion(root.partition, at))
+    return {};
+  if (ListedCause cause = listed_causes::no_leader(index, root.partition, at); cause.step) return cause;
+  const bool needs_isr = root.kind == WaitKind::produce && index.producer_spec(root.host).config.acks == Acks::all;
+  return needs_isr ? listed_causes::below_min_isr(index, root, root.partition, at) : ListedCause{};
+}
+
+FindingStep late_poll(const Analyzer& analyzer, const DecisionFact& decision) {
+  const FactIndex& index = analyzer.index;
+  const HostIndex member = decision.subject.value_or(decision.host);
+  const Duration limit{decision.decided.limit};
+  Message sentence{"cause.late-poll", {{"host", index.name(member)}, {"limit", limit}}};
+  if (!decision.activity || decision.activity->kind != WaitKind::processing) return sentence;
+  const SlowWork slow = slow_work(index, {member}, decision.activity_since, decision.stamp.at);
+  const Duration longest = slow.attempts > 0 ? slow.longest->time : Duration{decision.activity->limit};
+  if (longest > limit) return sentence.with_template("cause.long-record").set({"time", longest});
+  sentence = sentence.with_template("cause.long-poll");
+  if (slow.attempts == 0 && longest > Duration{} && decision.activity->observed == 0) sentence.set({"each", longest});
+  return sentence;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,328 @@
+// Chooses the short causes of a wait. The samples only measure how much of the wait each listed cause covers.
+#include <algorithm>
+#include <map>
+
+#include "core/base/stable_order.hpp"
+#include "sim/analysis/causes/waits/listed_causes.hpp"
+#include "sim/analysis/causes/waits/wait_description.hpp"
+#include "sim/record/recorder/activity.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace short_cause_rules {
+
+using Kind = ListedCause::Kind;
+
+// A cause or a part of a rebalance, with the samples in which it held.
+struct Share {
+  Kind kind = Kind::none;
+  FindingStep step{};
+  const Wait* state = nullptr;
+  bool has_fault = false;
+  Duration time{};
+  std::vector<std::size_t> samples{};  // in Explanation::samples, ascending
+
+  void count(std::size_t sample, Duration length) {
+    if (!samples.empty() && samples.back() == sample) return;
+    samples.push_back(sample);
+    time += length;
+  }
+};
+
+bool is_longer(const Share& a, const Share& b) { return a.time > b.time; }
+
+// --- Overloaded members
+
+// What a member received between two times, if it had the same partitions at both.
+struct Inflow {
+  std::int64_t records = 0, busiest = 0, partitions = 0;
+  TopicPartition busiest_partition{};
+  bool is_steady = true;
+};
+
+std::map<HostIndex, Inflow> inflows(const WaitFacts& waits, std::int32_t group, Span period) {
+  std::map<HostIndex, Inflow> members;
+  for (const ReadProgress& progress : waits.progress) {
+    const ProgressPoint *first = nullptr, *last = nullptr;
+    for (const ProgressPoint& point : progress.points) {
+      if (progress.group != group || point.at > period.end) break;
+      if (point.at == period.begin) first = &point;
+      last = &point;
+    }
+    if (first == nullptr) continue;
+    for (const std::optional<HostIndex>& owner : {first->owner, last->owner})
+      if (owner && first->owner != last->owner) members[*owner].is_steady = false;
+    if (!last->owner) continue;
+    Inflow& inflow = members[*last->owner];
+    const std::int64_t records = last->log_end - first->log_end;
+    inflow.records += records;
+    ++inflow.partitions;
+    if (records <= inflow.busiest) continue;
+    inflow.busiest = records;
+    inflow.busiest_partition = progress.partition;
+  }
+  return members;
+}
+
+// Two digits are as exact as a rate over a few seconds can be.
+Rate rate_in(std::int64_t records, Span period) {
+  const std::int64_t exact = records * 1'000'000 / ((period.end - period.begin) / 1ms);
+  const std::int64_t unit = exact < 1'000 ? 1 : exact < 10'000 ? 100 : exact < 1'000'000 ? 1'000 : 10'000;
+  return {(exact + unit / 2) / unit * unit};
+}
+
+// The mean time of a member for a record. It is zero if that changes in the period.
+Duration time_per_record(const FactIndex& index, HostIndex member, Span period) {
+  Duration time = mean_time(index.view.consumer_driver(member)->member.process);
+  for (const Impairment& fault : index.facts.impairments)
+    if (fault.kind == ImpairmentKind::slow_processing && fault.host == member && fault.begin.at < period.end &&
+        fault.end.at > period.begin)
+      time = fault.begin.at <= period.begin && period.end <= fault.end.at ? fault.value : Duration{};
+  return time;
+}
+
+// Extends the capacity of one member to all members with that capacity that get more.
+FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
+  const Span period = capacity.rate_period;
+  const HostIndex member = capacity.hosts.front();
+  const MemberSpec& spec = index.view.consumer_driver(member)->member;
+  const std::int64_t limit = capacity.clause.find("capacity")->number;
+  const std::map<HostIndex, Inflow> members = inflows(index.facts.waits, index.host_fact(member).spec, period);
+  std::vector<HostIndex> overloaded;
+  std::int64_t least = members.at(member).records, most = least, all = 0, partitions = 0;
+  for (const auto& [other, inflow] : members) {
+    all += inflow.records;
+    partitions += inflow.partitions;
+    const WorkerSpec& workers = index.view.consumer_driver(other)->member.workers;
+    const bool is_alike = inflow.is_steady && workers == spec.workers &&
+                          (workers.order != WorkerSpec::Order::partition || workers.threads == 0) &&
+                          time_per_record(index, other, period) == time_per_record(index, member, period);
+    if (other != member && (!is_alike || rate_in(inflow.records, period).per_1000s <= limit + limit / 20)) continue;
+    overloaded.push_back(other);
+    least = std::min(least, inflow.records);
+    most = std::max(most, inflow.records);
+  }
+  Message sentence{"cause.overload",
+                   {{"member", index.names(overloaded)},
+                    {"capacity", Rate{limit}},
+                    {"least", rate_in(least, period)},
+                    {"from", period.begin},
+                    {"to", period.end}}};
+  if (rate_in(most, period).per_1000s > rate_in(least, period).per_1000s) sentence.set({"most", rate_in(most, period)});
+  if (time_per_record(index, member, period) != mean_time(spec.process))
+    sentence.set({"slowed", Message{"cause.slowed"}});
+  // The partition alone is too much for its member, and it gets twice as much as the others on average.
+  if (const Inflow& own = members.at(member); rate_in(own.busiest, period).per_1000s > limit && partitions > 1 &&
+                                              own.busiest * (partitions - 1) > 2 * (all - own.busiest))
+    sentence.set({"hot", index.name(own.busiest_partition)}).set({"share", 100 * own.busiest / all});
+  if (period.begin > kStart + 8s || later(period.end, 3s) < std::min(index.facts.traffic_end.at, index.facts.end.at))
+    sentence.set({"since", period.begin}).set({"until", period.end});
+  FindingStep step = capacity;
+  step.clause = std::move(sentence);
+  return step;
+}
+
+// The sentence on the rates of a member that falls behind. It is empty if the finding has none.
+FindingStep rates_of(const FactIndex& index, const Explanation& explanation) {
+  for (const FindingStep& step : explanation.steps)
+    if (step.rates != FindingStep::Rates::none)
+      return step.rates == FindingStep::Rates::capacity ? overload(index, step) : step;
+  return {};
+}
+
+// --- Rebalances
+
+Message rebalance_part(const FactIndex& index, const Wait& state) {
+  using enum WaitKind;
+  const WaitKind kind = state.kind;
+  if (kind == initial_delay) return {"cause.part.initial-delay"};
+  if (kind == heartbeat || kind == member_heartbeat || kind == target_assignment || kind == share_joining)
+    return {"cause.part.heartbeat", {{"interval", Duration{state.limit}}}};
+  return {kind == listener     ? "cause.part.listener"
+          : kind == committing ? "cause.part.commit"
+                               : "cause.part.poll",
+          {{"host", index.name(state.host)}}};
+}
+
+// --- One wait
+
+class CauseShares {
+ public:
+  CauseShares(const Analyzer& analyzer, const Finding& finding) : analyzer_{analyzer}, finding_{finding} {
+    for (std::size_t i = 0; i < samples_.size(); ++i) read(i);
+    stable_order(shares_, is_longer);
+  }
+
+  std::vector<FindingStep> choose() {
+    constexpr std::size_t kMostCauses = 2;
+    std::vector<FindingStep> causes;
+    std::vector<bool> is_covered(samples_.size());
+    for (const Share& share : shares_) {
+      if (10 * share.time < total_) break;
+      FindingStep step = share.kind == Kind::none || causes.size() == kMostCauses ? FindingStep{} : sentence_of(share);
+      // If two faults contribute, the text names both or neither.
+      if (!step && share.has_fault && 4 * uncovered(share, is_covered) >= total_) return {};
+      if (!step || (!share.has_fault && 10 * uncovered(share, is_covered) < total_)) continue;
+      for (const std::size_t sample : share.samples) is_covered[sample] = true;
+      causes.push_back(std::move(step));
+    }
+    Duration covered{};
+    for (std::size_t i = 0; i < samples_.size(); ++i) covered += is_covered[i] ? samples_[i].time : Duration{};
+    return 2 * covered >= total_ ? causes : std::vector<FindingStep>{};
+  }
+
+ private:
+  struct Classified {
+    ListedCause cause;
+    const Impairment* fault = nullptr;
+  };
+
+  void read(std::size_t number) {
+    const WaitSample& sample = samples_[number];
+    const Wait& root = analyzer_.wait(sample.root);
+    const Instant at = analyzer_.facts.waits.samples[sample.sample].at - 1ns;
+    total_ += sample.time;
+    std::vector<const Classified*> present;
+    for (WaitChain& chain : analyzer_.graph.chains(sample.root, sample.sample)) {
+      const auto [known, is_new] = known_.try_emplace({std::move(chain), analyzer_.phase_at(at)});
+      if (is_new) {
+        const ChainFacts facts{analyzer_, known->first.first, at, std::max(at, finding_.to)};
+        known->second = {listed_cause(facts), facts.fault};
+      }
+      present.push_back(&known->second);
+    }
+    // A side effect, such as a request to the former leader, does not stand for a partition that is unavailable.
+    const Classified unavailable{unavailable_partition(analyzer_, root, at)};
+    bool has_own_partition = false;
+    for (const Classified* one : present)
+      has_own_partition = has_own_partition || (one->cause.step && one->cause.partition == root.partition);
+    if (unavailable.cause.step && root.kind == WaitKind::produce && !has_own_partition && !is_own_fault(present))
+      present = {&unavailable};
+    for (const Classified* one : present)
+      // A request waits for all its partitions, which mostly wait for the same fault.
+      if (!has_own_partition || !one->cause.partition.topic.known() || one->cause.partition == root.partition)
+        share_of(*one).count(number, sample.time);
+    for (const Classified* one : present)
+      if (one->cause.kind == Kind::rebalance) add_part(*one->cause.state, present, number);
+  }
+
+  bool is_own_fault(const std::vector<const Classified*>& present) const {
+    for (const Classified* one : present)
+      if (one->fault != nullptr && !analyzer_.index.host_fact(one->fault->host).is_server()) return true;
+    return false;
+  }
+
+  Share& share_of(const Classified& one) {
+    const ListedCause& cause = one.cause;
+    for (Share& share : shares_)
+      if (share.kind == cause.kind &&
+          (cause.kind == Kind::none ? share.has_fault == (one.fault != nullptr)
+                                    : cause.kind != Kind::worded || share.step.absorb(cause.step)))
+        return share;
+    return shares_.emplace_back(Share{cause.kind, cause.step, cause.state, one.fault != nullptr});
+  }
+
+  // The next heartbeat counts only while no member is busy.
+  void add_part(const Wait& state, const std::vector<const Classified*>& present, std::size_t number) {
+    const auto is_heartbeat = [](const Wait& wait) {
+      return wait.kind == WaitKind::heartbeat || wait.kind == WaitKind::member_heartbeat;
+    };
+    for (const Classified* other : present)
+      if (is_heartbeat(state) && other->cause.kind != Kind::none &&
+          (other->cause.kind != Kind::rebalance || !is_heartbeat(*other->cause.state)))
+        return;
+    const Message part = rebalance_part(analyzer_.index, state);
+    for (Share& known : parts_)
+      if (known.step.clause.absorb(part)) return known.count(number, samples_[number].time);
+    parts_.emplace_back(Share{.step = part}).count(number, samples_[number].time);
+  }
+
+  Duration uncovered(const Share& share, const std::vector<bool>& is_covered) const {
+    Duration time{};
+    for (const std::size_t sample : share.samples) time += is_covered[sample] ? Duration{} : samples_[sample].time;
+    return time;
+  }
+
+  FindingStep sentence_of(const Share& share) {
+    if (share.kind == Kind::worded) return share.step;
+    const FactIndex& index = analyzer_.index;
+    if (share.kind == Kind::busy_member) {
+      if (FindingStep rates = rates_of(index, finding_.explanation)) return rates;
+      Message sentence{"cause.busy", {{"host", index.name(share.state->host)}}};
+      if (share.state->limit > 0 && share.state->observed == 0) sentence.set({"each", Duration{share.state->limit}});
+      if (share.has_fault) sentence.set({"slowed", Message{"cause.slowed"}});
+      return sentence;
+    }
+    stable_order(parts_, is_longer);
+    std::vector<Message> parts;
+    for (const Share& part : parts_)
+      if (const Duration unit = part.time < 1s ? Duration{10ms} : Duration{100ms}; 10 * part.time >= total_)
+        parts.push_back({"cause.part", {{"time", (part.time + unit / 2) / unit * unit}, {"what", part.step.clause}}});
+    return parts.empty() ? FindingStep{} : FindingStep{"cause.rebalance", {{"parts", parts}}};
+  }
+
+  const Analyzer& analyzer_;
+  const Finding& finding_;
+  const std::vector<WaitSample>& samples_ = finding_.explanation.samples;
+  std::map<std::pair<WaitChain, std::size_t>, Classified> known_;  // by chain and phase
+  std::vector<Share> shares_, parts_;
+  Duration total_{};
+};
+
+// A pause begins because a member has missed its poll(). Its samples show only the rebalance that follows.
+FindingStep poll_before_pause(const Analyzer& analyzer, const Finding& pause) {
+  for (std::int32_t group = 0; group < std::ssize(analyzer.facts.groups); ++group)
+    for (const RebalanceFact& rebalance : analyzer.facts.groups[static_cast<std::size_t>(group)].rebalances) {
+      if (analyzer.index.group_spec(group).name != pause.client) break;
+      if (!rebalance.member_reason || rebalance.begin.at > pause.to || rebalance.end.at < pause.from) continue;
+      const DecisionFact& fact = analyzer.facts.decisions[*rebalance.member_reason];
+      if (fact.decided.decision == Decision::poll_interval_exceeded &&
+          std::min(fact.stamp.at, fact.activity ? fact.activity_since : kNever) <= later(pause.from, 100ms))
+        return late_poll(analyzer, fact);
+    }
+  return {};
+}
+
+// A wait that the graph does not show, as in a queue or a mirror, has the recorded fact that its rule has chosen.
+std::vector<FindingStep> recorded_causes(const Analyzer& analyzer, const Explanation& explanation) {
+  if (FindingStep rates = rates_of(analyzer.index, explanation)) return {std::move(rates)};
+  std::vector<FindingStep> causes;
+  if (explanation.cause == Cause::unknown) return causes;
+  for (const FindingStep& step : explanation.steps)
+    if (!step.is_observed() && !step.is(StepKind::delayed_record) && !step.is(StepKind::premise))
+      causes.push_back(step);
+  // The faults come last in an explanation, and its deciding facts first.
+  if (causes.size() > 2) std::erase_if(causes, [](const FindingStep& step) { return step.is_fault(); });
+  if (causes.size() > 2) causes.erase(causes.begin(), causes.end() - 2);
+  return causes;
+}
+
+}  // namespace short_cause_rules
+
+void keep_samples(const std::vector<WaitSlice>& slices, Explanation& explanation) {
+  constexpr std::size_t kMostSamples = 300;
+  const std::size_t step = 1 + slices.size() / kMostSamples;
+  for (std::size_t i = 0; i < slices.size(); ++i) {
+    if (i % step == 0) explanation.samples.push_back({slices[i].root->wait, slices[i].sample});
+    explanation.samples.back().time += slices[i].time;
+  }
+}
+
+void add_short_causes(const Analyzer& analyzer, Finding& finding) {
+  using namespace short_cause_rules;
+  const bool is_wait = is_time(finding.kind) || finding.kind == SymptomKind::lag;
+  if (finding.explanation.samples.empty()) {
+    if (is_wait) finding.causes = recorded_causes(analyzer, finding.explanation);
+    return;
+  }
+  finding.causes = CauseShares{analyzer, finding}.choose();
+  finding.explanation.samples = {};
+  if (finding.kind != SymptomKind::pause) return;
+  FindingStep trigger = poll_before_pause(analyzer, finding);
+  if (!trigger) return;
+  std::erase_if(finding.causes, [&](const FindingStep& cause) { return trigger.absorb(cause); });
+  finding.causes.insert(finding.causes.begin(), std::move(trigger));
+  finding.causes.resize(std::min<std::size_t>(finding.causes.size(), 2));
+}
+
+}  // namespace kafkasim::sim

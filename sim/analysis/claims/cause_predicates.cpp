@@ -1,0 +1,259 @@
+// Checks the short causes of a wait against the recorded events. Each time in such a sentence is that of an event.
+#include <algorithm>
+
+#include "sim/analysis/claims/predicates.hpp"
+#include "sim/record/facts/control_facts.hpp"
+#include "sim/record/recorder/activity.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace cause_checks {
+
+using In = const PredicateInput&;
+
+std::int64_t number(const Message& clause, std::string_view argument) {
+  const MessageArgument* found = clause.find(argument);
+  return found == nullptr ? -1 : found->number;
+}
+
+// kNever stands for an absent time, which is also the end of something that lasts until the run ends.
+Instant time(In in, std::string_view argument) {
+  return in.clause.find(argument) == nullptr ? kNever : at_nanoseconds(number(in.clause, argument));
+}
+
+bool is_time(In in, std::string_view argument, Instant actual) {
+  const Instant stated = time(in, argument);
+  return stated == kNever || actual == kNever ? stated == actual : std::chrono::abs(stated - actual) <= 100ms;
+}
+
+std::string first_name(const Message& clause, std::string_view argument) {
+  const MessageArgument* found = clause.find(argument);
+  return found == nullptr || found->names.empty() ? "" : found->names.front();
+}
+
+// A host that the run does not have matches nothing.
+HostIndex host(In in, std::string_view argument = "host") {
+  return in.run.host(first_name(in.clause, argument)).value_or(static_cast<HostIndex>(in.run.facts.hosts.size()));
+}
+
+BrokerId broker(In in, const std::string& name) {
+  const std::optional<HostIndex> found = in.run.host(name);
+  return found ? in.run.facts.hosts[*found].broker : BrokerId{};
+}
+
+bool has(const std::vector<BrokerId>& brokers, BrokerId id) {
+  return std::count(brokers.begin(), brokers.end(), id) > 0;
+}
+
+const std::vector<PartitionFact>& changes(In in) {
+  static const std::vector<PartitionFact> kNone;
+  const auto found = in.run.facts.partitions.find(in.run.partition(first_name(in.clause, "partition")));
+  return found == in.run.facts.partitions.end() ? kNone : found->second.changes;
+}
+
+bool decides(In in, Decision decision, HostIndex subject, Instant at) {
+  for (const DecisionFact& fact : in.run.facts.decisions)
+    if (fact.decided.decision == decision && fact.subject == subject && fact.stamp.at <= later(at, 100ms) &&
+        later(fact.stamp.at, 1s) >= at)
+      return true;
+  return false;
+}
+
+// The host had a fault with the stated condition, begin and end, and that began before the wait was over.
+bool had_condition(In in) {
+  const HostIndex own = host(in, in.operand);
+  const MessageArgument* stated = in.clause.find("condition");
+  const auto says = [&](std::string_view id) {
+    return stated != nullptr && stated->messages.front().has_template_of({id});
+  };
+  for (const Impairment& fault : in.run.facts.impairments) {
+    bool matches =
+        own < in.run.facts.hosts.size() && in.run.facts.hosts[own].process == fault.host &&
+        (says("cause.frozen") ? fault.kind == ImpairmentKind::frozen
+                              : (says("cause.down") || says("cause.restarting")) && ends_process(fault.kind));
+    if (fault.kind == ImpairmentKind::partitioned && (stated == nullptr || says("cause.isolated")))
+      for (const auto& [from, to] : fault.links) matches = matches || from == own || to == own;
+    const bool has_times = in.clause.find("from") != nullptr
+                               ? is_time(in, "from", fault.begin.at) && is_time(in, "to", fault.end.at)
+                               : in.clause.find("to") == nullptr || is_time(in, "to", fault.end.at);
+    if (matches && has_times && fault.begin.at <= std::min(in.at, time(in, "at"))) return true;
+  }
+  return false;
+}
+
+bool was_cut(In in) {
+  for (const Impairment& fault : in.run.facts.impairments)
+    for (const std::pair<HostIndex, HostIndex>& link :
+         {std::pair{host(in), host(in, "peer")}, std::pair{host(in, "peer"), host(in)}})
+      if (fault.kind == ImpairmentKind::partitioned && is_time(in, "from", fault.begin.at) &&
+          is_time(in, "to", fault.end.at) && std::binary_search(fault.links.begin(), fault.links.end(), link))
+        return true;
+  return false;
+}
+
+// The operand is `leader` or `isr`. The broker lost that role at the stated time.
+bool lost_role(In in) {
+  const BrokerId id = broker(in, first_name(in.clause, "host"));
+  const auto holds = [&](const PartitionRegistration& state) {
+    return in.operand == "leader" ? state.leader == id : has(state.isr, id);
+  };
+  const bool expires = in.clause.find("expiry") != nullptr || in.clause.find("restart") != nullptr;
+  for (const PartitionFact& fact : changes(in))
+    if (is_time(in, "at", fact.stamp.at) && holds(fact.change.before) && !holds(fact.change.after))
+      return !expires || decides(in, Decision::broker_session_expired, host(in), fact.stamp.at);
+  return false;
+}
+
+// The operand is `leader`, or else the argument with the minimum of the ISR.
+bool was_unavailable(In in) {
+  const PartitionFact* first = nullptr;
+  for (const PartitionFact& fact : changes(in)) {
+    const PartitionRegistration& after = fact.change.after;
+    const bool holds =
+        in.operand == "leader" ? !after.leader.known() : after.leader.known() && std::ssize(after.isr) < fact.min_isr;
+    if (first != nullptr && !holds) return is_time(in, "to", fact.stamp.at);
+    if (first == nullptr && holds && is_time(in, "from", fact.stamp.at)) first = &fact;
+    if (first == nullptr) continue;
+    if (has(after.isr, broker(in, first_name(in.clause, "missing")))) return false;
+    if (in.clause.find("last") != nullptr && !has(first->change.before.isr, broker(in, first_name(in.clause, "last"))))
+      return false;
+  }
+  return first != nullptr && is_time(in, "to", kNever);
+}
+
+bool lacked_controller(In in) {
+  const ControlFacts& control = *in.run.facts.control;
+  if (in.operand == "restart" && control.zookeeper) return is_time(in, "restart", control.zookeeper_recovered);
+  for (const ControlOutage& outage : control.outages)
+    if (in.operand == "restart" ? is_time(in, "restart", outage.end.at)
+                                : is_time(in, "from", outage.begin().at) && is_time(in, "to", outage.end.at))
+      return true;
+  return false;
+}
+
+// The broker had no link to a controller or to ZooKeeper during the wait.
+bool was_cut_from_controller(In in) {
+  for (const Impairment& fault : in.run.facts.impairments)
+    for (const HostIndex server : in.run.facts.control->servers)
+      for (const auto& link : {std::pair{host(in, in.operand), server}, std::pair{server, host(in, in.operand)}})
+        if (fault.kind == ImpairmentKind::partitioned && fault.begin.at <= in.at &&
+            std::binary_search(fault.links.begin(), fault.links.end(), link))
+          return true;
+  return false;
+}
+
+bool timed_out(In in) {
+  for (const DisconnectFact& loss : in.run.facts.disconnects)
+    if (loss.client == host(in) && loss.broker == host(in, "peer") && is_time(in, "at", loss.stamp.at))
+      return loss.request_timeout.count() == number(in.clause, "time");
+  return false;
+}
+
+bool removed_member(In in) {
+  if (in.clause.find("restart") != nullptr) {
+    bool restarts = false;
+    for (const Impairment* fault :
+         in.run.faults_of(std::min<HostIndex>(host(in), static_cast<HostIndex>(in.run.facts.hosts.size() - 1))))
+      restarts = restarts || (ends_process(fault->kind) && is_time(in, "restart", fault->end.at));
+    if (!restarts) return false;
+  }
+  const bool expires = in.clause.find("expiry") != nullptr || in.clause.find("restart") != nullptr;
+  return decides(in, expires ? Decision::member_session_expired : Decision::member_rejoin_timed_out, host(in),
+                 time(in, "at"));
+}
+
+bool missed_poll(In in) {
+  const bool is_long = in.clause.find("time") == nullptr || number(in.clause, "time") > number(in.clause, "limit");
+  for (const DecisionFact& fact : in.run.facts.decisions)
+    if (fact.decided.decision == Decision::poll_interval_exceeded && fact.subject.value_or(fact.host) == host(in) &&
+        fact.decided.limit == number(in.clause, "limit") && is_long &&
+        (in.clause.find("each") == nullptr || (fact.activity && fact.activity->limit == number(in.clause, "each"))))
+      return true;
+  return false;
+}
+
+// The parts are no longer than the wait, and a member that they name belongs to a group that has rebalanced by then.
+bool has_parts(In in) {
+  for (const Message& part : in.clause.find("parts")->messages) {
+    if (Duration{number(part, "time")} > in.finding.to - in.finding.from + 200ms) return false;
+    const std::string member = first_name(part.find("what")->messages.front(), "host");
+    if (!member.empty() && (!in.run.host(member) || in.run.view.consumer_driver(*in.run.host(member)) == nullptr))
+      return false;
+  }
+  return true;
+}
+
+// The member received records at one of the stated rates, and that is more than it can process.
+bool was_overloaded(In in) {
+  const ConsumerDriver* driver =
+      host(in, "member") < in.run.facts.hosts.size() ? in.run.view.consumer_driver(host(in, "member")) : nullptr;
+  const Instant from = time(in, "from"), to = time(in, "to");
+  std::int64_t records = 0;
+  for (const ReadProgress& progress : in.run.facts.waits.progress)
+    for (const ProgressPoint& point : progress.points)
+      if (point.owner == host(in, "member") && (point.at == from || point.at == to))
+        records += point.at == from ? -point.log_end : point.log_end;
+  if (driver == nullptr || to <= from) return false;
+  const std::int64_t rate = records * 1'000'000 / ((to - from) / 1ms), least = number(in.clause, "least");
+  Duration each = mean_time(driver->member.process);
+  for (const Impairment* fault : in.run.faults_of(driver->host))
+    if (fault->kind == ImpairmentKind::slow_processing && fault->begin.at <= from && from < fault->end.at)
+      each = fault->value;
+  const std::int64_t capacity = number(in.clause, "capacity"), one_thread = each > Duration{} ? 1000s / each : 0;
+  return rate >= least - least / 15 && rate <= std::max(least, number(in.clause, "most")) / 15 * 16 &&
+         rate > capacity && capacity >= one_thread - 50 &&
+         capacity <= one_thread * std::max(1, driver->member.workers.threads) + 50;
+}
+
+// A sample in the wait shows the member at work, at the stated speed.
+bool was_busy(In in) {
+  for (const Wait& wait : in.run.facts.waits.waits)
+    if (wait.kind == WaitKind::processing && wait.host == host(in) &&
+        (in.clause.find("each") == nullptr || wait.limit == number(in.clause, "each")))
+      return true;
+  return false;
+}
+
+bool had_transaction(In in) {
+  const auto producer = in.run.facts.producers.find(host(in));
+  if (!in.run.facts.transaction_partitions.contains(host(in))) return false;
+  if (in.clause.find("at") == nullptr || producer == in.run.facts.producers.end())
+    return in.clause.find("at") == nullptr;
+  for (const AbortFact& abort : producer->second.aborts)
+    if (abort.by == AbortFact::By::timeout && is_time(in, "at", abort.stamp.at))
+      return abort.timeout.count() == number(in.clause, "time");
+  return false;
+}
+
+// The offered load is at least about the limit, which the nested state gives.
+bool exceeds_limit(In in) {
+  const Message& limit = in.clause.find("limit")->messages.front();
+  const std::int64_t bytes = std::max(number(limit, "bandwidth"), number(limit, "size"));
+  bool is_recorded = false;
+  for (const Wait& wait : in.run.facts.waits.waits)
+    is_recorded = is_recorded || bytes == (wait.kind == WaitKind::bandwidth ? wait.limit / 8 : wait.limit);
+  return is_recorded && (in.clause.find("offered") == nullptr || number(in.clause, "offered") > bytes / 10 * 9);
+}
+
+constexpr Predicate kAll[] = {
+    {"had_condition", false, had_condition},
+    {"was_cut", false, was_cut},
+    {"lost_role", false, lost_role},
+    {"was_unavailable", false, was_unavailable},
+    {"lacked_controller", false, lacked_controller},
+    {"was_cut_from_controller", false, was_cut_from_controller},
+    {"timed_out", false, timed_out},
+    {"removed_member", false, removed_member},
+    {"missed_poll", false, missed_poll},
+    {"has_parts", false, has_parts},
+    {"was_overloaded", false, was_overloaded},
+    {"was_busy", false, was_busy},
+    {"had_transaction", false, had_transaction},
+    {"exceeds_limit", false, exceeds_limit},
+};
+
+}  // namespace cause_checks
+
+std::span<const Predicate> cause_predicates() { return cause_checks::kAll; }
+
+}  // namespace kafkasim::sim

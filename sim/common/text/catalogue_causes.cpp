@@ -1,0 +1,92 @@
+// The closed list of the causes of a wait, which `run` and `why` print below it.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Template kCauseTemplates[] = {
+    {"cause.down", "down"},
+    {"cause.frozen", "frozen"},
+    {"cause.restarting", "down and then restarting"},
+    {"cause.isolated", "isolated[ from {peer}]"},
+    {"cause.from-leader", "the leader"},
+    {"cause.from-coordinator", "the coordinator"},
+    {"cause.group-coordinator", "the group's coordinator"},
+    {"cause.txn-coordinator", "the transaction coordinator"},
+    {"cause.expiry", "its session expired at"},
+    {"cause.slowed", "during the slowdown"},
+
+    {"cause.leader", "{host} was {condition}, but stayed the leader of {partition}[ ({role})] until [{expiry} ]{at}"},
+    {"cause.leader-kept",
+     "{host} was {condition} from {from}[ to {to}], and stayed the leader of {partition}[ ({role})]"},
+    {"cause.follower",
+     "{host} {host?was|were} {condition}, but stayed in the ISR of {partition}[ ({role})] until {at}"},
+    {"cause.follower-kept",
+     "{host} {host?was|were} {condition} from {from}[ to {to}], but still in the ISR of {partition}[ ({role})]"},
+    {"cause.isr-not-changed",
+     "{leader} could not reach the controller to remove {host} from the ISR of {partition}[ ({role})]"},
+    {"cause.slow-follower", "{fault}, and {partition}[ ({role})] waited for {host} in its ISR"},
+    {"cause.min-isr",
+     "[without {missing}, ]the ISR of {partition}[ ({role})] was below {minimum} from {from}[ to {to}][, {effect}]"},
+    {"cause.rejected", "so the producer got {error}"},
+    {"cause.only-replica",
+     "{partition}[ ({role})] had no replica besides {host}, which was {condition} from {from}[ to {to}]"},
+    {"cause.no-leader",
+     "{partition}[ ({role})] had no leader from {from}[ to {to}], because no in-sync replica was available[ (last: "
+     "{last})]"},
+    {"cause.no-controller", "no controller was available from {from}[ to {to}][ {task}]"},
+    {"cause.to-replace", "to replace {host} as the leader of {partition}[ ({role})]"},
+    {"cause.to-remove", "to remove {host} from the ISR"},
+    {"cause.new-session",
+     "the controller that took over at {restart} gave each broker a new session, so {host} stayed the leader of "
+     "{partition}[ ({role})] until {at}"},
+    {"cause.new-session.zookeeper",
+     "ZooKeeper began each session again when it recovered at {restart}, so {host} stayed the leader of {partition}[ "
+     "({role})] until {at}"},
+    {"cause.unaware-leader",
+     "{peer} could not reach the controller and still acted as the leader of {partition}[ ({role})], so {host} kept "
+     "using it"},
+    {"cause.request-timeout",
+     "{host} waited for {peer}, the former leader, until its request timed out after {time}, at {at}"},
+    {"cause.no-response", "{host} kept waiting for {peer}, the former leader, which was {condition}[ until {to}]"},
+
+    {"cause.member",
+     "{host} {host?was|were} {condition}, but stayed in the group until [{expiry} ]{at}[ (a new coordinator had "
+     "renewed it at {renewed})]"},
+    {"cause.member-kept",
+     "{host} {host?was|were} {condition} from {from}[ to {to}], and stayed in the group with {host?its|their} "
+     "partitions"},
+    {"cause.new-member-id",
+     "{host} restarted at {restart} with a new member id, so the group waited until the old session expired at {at}[ "
+     "(a new coordinator had renewed it at {renewed})]"},
+    {"cause.late-poll", "{host} did not call poll() within max.poll.interval.ms = {limit}"},
+    {"cause.long-record", "{host} needed {time} for one record, more than max.poll.interval.ms = {limit}"},
+    {"cause.long-poll",
+     "{host} needed more than max.poll.interval.ms = {limit} for the records of one poll()[, at {each} each]"},
+    {"cause.rebalance", "the rebalance waited about {parts}"},
+    {"cause.part", "{time} for {what}"},
+    {"cause.part.heartbeat", "the next heartbeat (every {interval})"},
+    {"cause.part.initial-delay", "more members (group.initial.rebalance.delay.ms)"},
+    {"cause.part.listener", "the {host?listener|listeners} of {host#consumer}"},
+    {"cause.part.commit", "the {host?commit|commits} of {host#consumer}"},
+    {"cause.part.poll", "the next poll() of {host#consumer}"},
+    {"cause.overload",
+     "[from {since} to {until}, ]{member#consumer} could {member?process|each process} {capacity:record}[ {slowed}], "
+     "and {member?got|each got} {least}[ to {most}][ (the hot partition {hot} got {share} % of all records)]"},
+    {"cause.busy", "{host} was processing earlier records[, at {each} each][ {slowed}]"},
+
+    {"cause.transaction",
+     "an open transaction of {host}[, which was {condition},] held back {partition}[ ({role})][ until it timed out at "
+     "{at} (transaction.timeout.ms = {time})]"},
+    {"cause.limit", "{limit}[, while {host} sent {offered}/s][, while topic {topic} got {offered}/s]"},
+    {"cause.cut", "{host} {host?was|were} isolated from {peer} from {from}[ to {to}]"},
+    {"cause.stopped", "{host} {host?was|were} {condition} from {from}[ to {to}]"},
+    {"cause.no-members",
+     "{host} {host?was|were} {condition} from {from}[ to {to}], and no other member could take over"},
+};
+
+}  // namespace
+
+std::span<const Template> cause_templates() { return kCauseTemplates; }
+
+}  // namespace kafkasim::sim

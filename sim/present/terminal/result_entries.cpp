@@ -1,0 +1,183 @@
+#include "sim/present/terminal/result_entries.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "core/base/stable_order.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/record/result/incident.hpp"
+
+namespace kafkasim::sim {
+namespace result_entry_rules {
+
+// A problem of one variant, or one episode of a wait.
+struct Harm {
+  const Result* result;
+  const Problem* problem;
+  const ProblemPart* episode;  // null unless the problem is a wait
+
+  const Message& statement() const { return episode != nullptr ? episode->statement : problem->statement; }
+  std::int64_t amount() const { return episode != nullptr ? episode->amount : problem->total; }
+};
+
+// The same harm in several variants.
+using SharedHarm = std::vector<Harm>;
+
+// One statement can stand for both if only their amounts differ. Several episodes are matched by their time.
+bool is_same_harm(const Harm& a, const Harm& b) {
+  if (a.result == b.result || a.problem->client != b.problem->client ||
+      a.problem->of_start_up != b.problem->of_start_up || !a.statement().has_template_of(b.statement()))
+    return false;
+  if (a.problem->figure == Figure::none) return a.statement().text() == b.statement().text();
+  const auto without_amount = [](const Harm& harm) {
+    return Message{harm.statement()}.set({"time", "-"}).set({"count", 2}).set({"from", kNever}).full_key();
+  };
+  return without_amount(a) == without_amount(b) &&
+         (a.episode == nullptr || b.episode == nullptr ||
+          a.problem->short_parts.size() + b.problem->short_parts.size() == 2 ||
+          shared_time(a.episode->span, b.episode->span) >= Duration{});
+}
+
+bool is_minor(const Problem& problem) { return is_wait(problem) && (problem.of_start_up || is_slight(problem)); }
+
+std::vector<SharedHarm> shared_harms(const std::vector<Result>& variants, bool with_all) {
+  std::vector<SharedHarm> shared;
+  const auto add = [&](const Harm& harm) {
+    for (SharedHarm& known : shared)
+      if (is_same_harm(known.back(), harm)) return known.push_back(harm);
+    shared.push_back({harm});
+  };
+  for (const Result& result : variants)
+    for (const Problem& problem : result.problems) {
+      if (!with_all && !is_shown_in_result(variants, problem)) continue;
+      if (!is_wait(problem) || problem.short_parts.empty()) add({&result, &problem, nullptr});
+      for (const ProblemPart& episode : problem.short_parts)
+        if (is_wait(problem)) add({&result, &problem, &episode});
+    }
+  const auto rank = [](const SharedHarm& harms) {
+    std::int64_t worst = 0;
+    for (const Harm& harm : harms) worst = std::max(worst, harm.problem->rank);
+    return worst;
+  };
+  stable_order(shared, [&](const SharedHarm& a, const SharedHarm& b) { return rank(a) > rank(b); });
+  return shared;
+}
+
+// Similar times become a range. Otherwise the worst variant has the sentence, and the others add their amounts.
+VariantLine statement_of(SharedHarm harms) {
+  stable_order(harms, [](const Harm& a, const Harm& b) { return a.amount() > b.amount(); });
+  const Harm &worst = harms.front(), &least = harms.back();
+  const auto amount_of = [](const Harm& harm) { return amount_text(harm.problem->figure, harm.amount()); };
+  Message statement = worst.statement();
+  const bool is_equal =
+      harms.size() == 1 || worst.problem->figure == Figure::none || amount_of(worst) == amount_of(least);
+  const bool is_range = !is_equal && is_time(worst.problem->kind) && 2 * worst.amount() <= 3 * least.amount();
+  if (is_range)
+    statement.set({"time", Message{"problem.range", {{"least", amount_of(least)}, {"most", amount_of(worst)}}}});
+  VariantLine line;
+  std::vector<Message> others;
+  for (const Harm& harm : harms)
+    if (is_equal || is_range || amount_of(harm) == amount_of(worst))
+      line.variants.push_back(harm.result->variant);
+    else
+      others.push_back({"problem.in-variant", {{"value", amount_of(harm)}, {"variant", harm.result->variant}}});
+  if (!others.empty()) statement = {"problem.with-others", {{"statement", statement}, {"others", others}}};
+  if (worst.problem->of_start_up && worst.problem->kind != SymptomKind::passed)
+    statement = {"summary.during-start-up", {{"what", statement}}};
+  line.text = statement.sentence();
+  return line;
+}
+
+// Other settings shift later events slightly. Returns whether `common` can stand for `own`, with "about" if necessary.
+bool merge_times(Message& common, const Message& first, Message own) {
+  constexpr Duration kShift = 300ms;
+  Message merged = common;
+  for (const MessageArgument& argument : first.arguments()) {
+    const MessageArgument* time = own.find(argument.name);
+    if (time == nullptr || argument.type != MessageArgument::Type::time || time->type != argument.type ||
+        std::abs(time->number - argument.number) > kShift.count())
+      continue;
+    if (const Instant at = kStart + Duration{argument.number};
+        instant_text(at) != instant_text(kStart + Duration{time->number}))
+      merged.set({argument.name, Message{"problem.about", {{"at", at}}}});
+    own.set(argument);
+  }
+  if (own.text() != first.text()) return false;
+  common = std::move(merged);
+  return true;
+}
+
+std::vector<VariantLine> causes_of(const SharedHarm& harms) {
+  std::vector<VariantLine> lines;
+  std::vector<std::pair<Message, Message>> sentences;  // by line: the first one and the common one, if it has any
+  const auto add = [&](const Harm& harm, const std::string& text, const Message& sentence) {
+    std::size_t i = 0;
+    while (i < lines.size() && lines[i].text != text &&
+           !(sentence && sentences[i].first && merge_times(sentences[i].second, sentences[i].first, sentence)))
+      ++i;
+    if (i == lines.size()) {
+      lines.push_back({text});
+      sentences.emplace_back(sentence, sentence);
+    }
+    if (sentences[i].second) lines[i].text = sentences[i].second.sentence();
+    lines[i].variants.push_back(harm.result->variant);
+  };
+  for (const Harm& harm : harms)
+    if (harm.episode == nullptr) {
+      for (const std::string& line : problem_details(*harm.problem)) add(harm, line, {});
+    } else {
+      for (const Message& sentence : episode_causes(*harm.problem, *harm.episode))
+        add(harm, sentence.sentence(), sentence);
+    }
+  // A cause needs no names if it holds for all variants that have the harm.
+  for (VariantLine& line : lines)
+    if (line.variants.size() >= harms.size()) line.variants.clear();
+  stable_order(lines,
+               [](const VariantLine& a, const VariantLine& b) { return a.variants.empty() && !b.variants.empty(); });
+  return lines;
+}
+
+bool has_same_causes(const ResultEntry& a, const ResultEntry& b) {
+  return !a.causes.empty() && a.causes == b.causes && a.statement.variants == b.statement.variants;
+}
+
+}  // namespace result_entry_rules
+
+bool is_shown_in_result(const std::vector<Result>& variants, const Problem& problem) {
+  if (!result_entry_rules::is_minor(problem)) return !problem.is_consequence;
+  for (const Result& result : variants)
+    if (!std::all_of(result.problems.begin(), result.problems.end(), result_entry_rules::is_minor)) return false;
+  return !problem.is_consequence;
+}
+
+std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, bool with_all) {
+  using namespace result_entry_rules;
+  constexpr std::size_t kMostClients = 4;  // with the same kind of harm
+  std::vector<ResultEntry> entries;
+  std::vector<SharedHarm> shown;
+  std::vector<std::string> more_clients;
+  for (const SharedHarm& harms : shared_harms(variants, with_all)) {
+    std::vector<std::string> clients;
+    for (const SharedHarm& earlier : shown)
+      if (const std::string& client = earlier.front().problem->client;
+          earlier.front().statement().has_template_of(harms.front().statement()) &&
+          client != harms.front().problem->client && std::count(clients.begin(), clients.end(), client) == 0)
+        clients.push_back(client);
+    if (const std::string& client = harms.front().problem->client; !with_all && clients.size() >= kMostClients) {
+      if (std::count(more_clients.begin(), more_clients.end(), client) == 0) more_clients.push_back(client);
+      continue;
+    }
+    shown.push_back(harms);
+    ResultEntry entry{statement_of(harms), causes_of(harms)};
+    // Harms with the same causes stand together, above those causes.
+    auto place = entries.begin();
+    while (place != entries.end() && !has_same_causes(*place, entry)) ++place;
+    if (place != entries.end()) place++->causes.clear();
+    entries.insert(place, std::move(entry));
+  }
+  if (!more_clients.empty())
+    entries.push_back({{say("problem.more-clients", {{"count", more_clients.size()}, {"clients", more_clients}})}});
+  return entries;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,116 @@
+// The closed list of the causes of a wait: one scenario for each, and the rules for two faults.
+#include <string>
+#include <vector>
+
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/present/terminal/result_entries.hpp"
+#include "tests/sim/scenario/reader/load.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim::wait_causes_test {
+
+// A warm run of 40 s in which the producer p writes to t-0, whose leader is broker 1.
+std::vector<Result> run_with(const std::string& rest) {
+  std::string text = "name: x\nstart: warm\nduration: 40s\n" + rest + "\n";
+  if (rest.find("\ntopics:") == std::string::npos && !rest.starts_with("topics:"))
+    text += "topics: { t: { assignment: [[1, 2, 3]] } }\n";
+  if (rest.find("producers:") == std::string::npos) text += "producers: { p: { topic: t, rate: 20/s } }\n";
+  std::vector<Result> results;
+  for (const auto& variant : testing::load_text(text)) results.push_back(*run_recorded(variant, {}));
+  return results;
+}
+
+// "ID NAME..." for each cause of each episode of the figure's problem, with the hosts and partitions that it names.
+std::string causes_of(const Result& result, Figure figure) {
+  std::string text;
+  for (const Problem& problem : result.problems) {
+    if (problem.figure != figure || problem.is_consequence) continue;
+    for (const ProblemPart& episode : problem.short_parts) {
+      text += text.empty() ? "" : " | ";
+      for (const Message& cause : episode.reasons) {
+        text += (&cause == episode.reasons.data() ? "" : "; ") + std::string{cause.id()};
+        for (const char* name : {"host", "member", "missing", "partition", "hot"})
+          if (const MessageArgument* argument = cause.find(name))
+            for (const std::string& one : argument->names) text += " " + one.substr(one.rfind(' ') + 1);
+      }
+    }
+  }
+  return text;
+}
+
+const std::string kTwoMembers =
+    "topics: { t: { partitions: 2 } }\nproducers: { p: { topic: t, rate: 20/s, partition: round_robin } }\n";
+
+struct Case {
+  const char* title;
+  std::string scenario;
+  Figure figure;
+  const char* causes;
+};
+
+const Case kCases[] = {
+    {"the leader crashes", "timeline: [{ at: 5s, crash: broker 1 }]", Figure::outage, "cause.leader 1 t-0"},
+    {"the leader freezes briefly", "timeline: [{ at: 5s, freeze: broker 1, for: 3s }]", Figure::outage,
+     "cause.leader-kept 1 t-0"},
+    {"the leader loses power, so a request times out", "timeline: [{ at: 5s, power_loss: broker 1 }]", Figure::outage,
+     "cause.request-timeout p; cause.leader 1 t-0"},
+    {"a follower crashes", "timeline: [{ at: 5s, crash: broker 3 }]", Figure::outage, "cause.follower 3 t-0"},
+    {"two faults follow each other",
+     "timeline: [{ at: 5s, freeze: [broker 2, broker 3], for: 3s }, { at: 7s, crash: broker 1 }]", Figure::outage,
+     "cause.leader 1 t-0; cause.follower-kept 2 3 t-0"},
+    {"two faults are apart", "timeline: [{ at: 5s, freeze: broker 3, for: 3s }, { at: 20s, crash: broker 1 }]",
+     Figure::outage, "cause.leader 1 t-0 | cause.follower-kept 3 t-0"},
+    {"the ISR is too small",
+     "topics: { t: { assignment: [[1, 2]], config: { min.insync.replicas: 2 } } }\n"
+     "timeline: [{ at: 5s, shutdown: broker 2, for: 15s }]",
+     Figure::outage, "cause.min-isr 2 t-0"},
+    {"the only replica is down",
+     "topics: { t: { assignment: [[1]] } }\ntimeline: [{ at: 5s, crash: broker 1, for: 20s }]", Figure::outage,
+     "cause.only-replica 1 t-0"},
+    {"the last in-sync replica is down",
+     "topics: { t: { assignment: [[1, 2]] } }\n"
+     "timeline: [{ at: 2s, shutdown: broker 2 }, { at: 5s, shutdown: broker 1, for: 20s }]",
+     Figure::outage, "cause.no-leader t-0"},
+    {"the controller is down when the leader crashes",
+     "timeline: [{ at: 3s, crash: controller, for: 17s }, { at: 4s, crash: broker 1 }]", Figure::outage,
+     "cause.no-controller; cause.new-session 1 t-0"},
+    {"the producer is isolated", "timeline: [{ at: 5s, isolate: p, for: 5s }]", Figure::outage, "cause.cut p"},
+    {"a member crashes",
+     kTwoMembers + "consumers: { g: { topics: [t], members: 2, config: { session.timeout.ms: 15000 } } }\n"
+                   "timeline: [{ at: 5s, crash: g/1 }]",
+     Figure::pause, "cause.member g/1"},
+    {"a member restarts",
+     kTwoMembers + "consumers: { g: { topics: [t], members: 2, config: { session.timeout.ms: 15000 } } }\n"
+                   "timeline: [{ at: 5s, crash: g/1, for: 2s }]",
+     Figure::pause, "cause.new-member-id g/1"},
+    {"a member leaves",
+     kTwoMembers + "consumers: { g: { topics: [t], members: 2, on.assigned: 4s } }\n"
+                   "timeline: [{ at: 15s, shutdown: g/1 }]",
+     Figure::pause, "cause.rebalance"},
+    {"both members are too slow", kTwoMembers + "consumers: { g: { topics: [t], members: 2, process: 200ms } }",
+     Figure::max_end_to_end, "cause.overload g/1 g/2"},
+    {"the delivery only follows the outage",
+     "consumers: { g: { topics: [t] } }\ntimeline: [{ at: 5s, crash: broker 1 }]", Figure::max_end_to_end, ""},
+};
+
+TEST_CASE("a wait has the causes of the closed list", "[causes]") {
+  for (const Case& row : kCases) {
+    INFO(row.title);
+    const Result result = run_with(row.scenario)[0];
+    CHECK(causes_of(result, row.figure) == row.causes);
+    CHECK(result.failed_claims.empty());
+  }
+}
+
+TEST_CASE("variants share the entry of a wait, and so do its repeats", "[causes]") {
+  const std::vector<ResultEntry> entries =
+      result_entries(run_with("timeline: [{ at: 5s, every: 10s, freeze: broker 1, for: 2s }]\n"
+                              "variants: { all: {}, one: { producers.p.config.acks: 1 } }"),
+                     false);
+  REQUIRE(entries.size() == 1);
+  CHECK(entries[0].statement.variants.size() == 2);
+  CHECK(entries[0].causes.size() <= 2);
+}
+
+}  // namespace kafkasim::sim::wait_causes_test
