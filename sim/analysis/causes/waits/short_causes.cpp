@@ -109,6 +109,8 @@ FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
                     {"from", period.begin},
                     {"to", period.end}}};
   if (rate_in(most, period).per_1000s > rate_in(least, period).per_1000s) sentence.set({"most", rate_in(most, period)});
+  if (overloaded.size() == 1 && members.at(member).partitions > 1)
+    sentence.set({"partitions", members.at(member).partitions});
   if (time_per_record(index, member, period) != mean_time(spec.process))
     sentence.set({"slowed", Message{"cause.slowed"}});
   // The partition alone is too much for its member, and it gets twice as much as the others on average.
@@ -146,11 +148,35 @@ Message rebalance_part(const FactIndex& index, const Wait& state) {
 
 // --- One wait
 
+// The samples can miss a record, for example while its group stands beyond a truncation. The later records of its
+// partition then show what it waits for.
+std::vector<WaitSample> with_later_records(const Analyzer& analyzer, const Finding& finding) {
+  std::vector<WaitSample> samples = finding.explanation.samples;
+  if (finding.type() != FindingType::end_to_end_max) return samples;
+  const std::vector<Stamp>& stamps = analyzer.facts.waits.samples;
+  std::size_t next = 0;
+  Instant covered = finding.from;
+  for (const WaitRoot& root : analyzer.facts.waits.roots) {
+    if (root.wait != finding.explanation.samples.back().root) continue;
+    for (const Backlog& entry : root.backlog) {
+      const Instant at = stamps[entry.sample].at;
+      for (const std::vector<WaitSample>& own = finding.explanation.samples;
+           next < own.size() && own[next].sample <= entry.sample; ++next)
+        covered = stamps[own[next].sample].at + own[next].time;
+      if (at > later(covered, 250ms) && at <= finding.to && entry.sample > 0)
+        samples.push_back({root.wait, entry.sample, at - stamps[entry.sample - 1].at});
+    }
+  }
+  return samples;
+}
+
 class CauseShares {
  public:
   CauseShares(const Analyzer& analyzer, const Finding& finding) : analyzer_{analyzer}, finding_{finding} {
     for (std::size_t i = 0; i < samples_.size(); ++i) read(i);
     stable_order(shares_, is_longer);
+    if (finding.kind == SymptomKind::outage || finding.kind == SymptomKind::pause)
+      total_ = std::max(total_, std::min(finding.to - finding.from, Duration{finding.amount}));
   }
 
   std::vector<FindingStep> choose() {
@@ -188,6 +214,9 @@ class CauseShares {
       if (is_new) {
         const ChainFacts facts{analyzer_, known->first.first, at, std::max(at, finding_.to)};
         known->second = {listed_cause(facts), facts.fault};
+        // A partition pauses until its new owner polls, however fast that member is.
+        if (Kind& kind = known->second.cause.kind; kind == Kind::busy_member && finding_.kind == SymptomKind::pause)
+          kind = Kind::rebalance;
       }
       present.push_back(&known->second);
     }
@@ -243,9 +272,26 @@ class CauseShares {
     return time;
   }
 
+  // Round trips explain a long wait only if the requests of a producer queued behind each other.
+  FindingStep round_trips(const Wait& state) const {
+    constexpr std::int64_t kMostTrips = 20;
+    const Duration wait = is_time(finding_.kind) ? Duration{finding_.amount} : total_;
+    const Wait& root = analyzer_.wait(samples_.front().root);
+    const SplitFigures* parts = root.kind == WaitKind::produce ? find_figures(analyzer_.result.latency_split,
+                                                                              analyzer_.index.host_fact(root.host).name)
+                                                               : nullptr;
+    const LatencyFigures* queue =
+        parts == nullptr ? nullptr : &(*parts)[static_cast<std::size_t>(LatencyPart::broker_queue)];
+    if (queue != nullptr && 5 * (finding_.scope == Finding::Scope::median ? queue->p50 : queue->max) >= 2 * wait)
+      return {"cause.queued", {{"host", analyzer_.index.name(root.host)}, {"time", queue->max}}};
+    const bool is_far = state.kind == WaitKind::network && Duration{state.limit} >= 2ms;
+    return is_far && wait <= kMostTrips * Duration{state.limit} ? analyzer_.step_of(state) : FindingStep{};
+  }
+
   FindingStep sentence_of(const Share& share) {
     if (share.kind == Kind::worded) return share.step;
     const FactIndex& index = analyzer_.index;
+    if (share.kind == Kind::round_trip) return round_trips(*share.state);
     if (share.kind == Kind::busy_member) {
       if (FindingStep rates = rates_of(index, finding_.explanation)) return rates;
       Message sentence{"cause.busy", {{"host", index.name(share.state->host)}}};
@@ -263,7 +309,7 @@ class CauseShares {
 
   const Analyzer& analyzer_;
   const Finding& finding_;
-  const std::vector<WaitSample>& samples_ = finding_.explanation.samples;
+  const std::vector<WaitSample> samples_ = with_later_records(analyzer_, finding_);
   std::map<std::pair<WaitChain, std::size_t>, Classified> known_;  // by chain and phase
   std::vector<Share> shares_, parts_;
   Duration total_{};
