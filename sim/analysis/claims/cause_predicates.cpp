@@ -36,6 +36,12 @@ HostIndex host(In in, std::string_view argument = "host") {
   return in.run.host(first_name(in.clause, argument)).value_or(static_cast<HostIndex>(in.run.facts.hosts.size()));
 }
 
+// The consumer of a pipeline has the name of its producer.
+HostIndex process(In in, std::string_view argument = "host") {
+  const HostIndex named = host(in, argument);
+  return named < in.run.facts.hosts.size() ? in.run.facts.hosts[named].process : named;
+}
+
 BrokerId broker(In in, const std::string& name) {
   const std::optional<HostIndex> found = in.run.host(name);
   return found ? in.run.facts.hosts[*found].broker : BrokerId{};
@@ -61,16 +67,17 @@ bool decides(In in, Decision decision, HostIndex subject, Instant at) {
 
 // The host had a fault with the stated condition, begin and end, and that began before the wait was over.
 bool had_condition(In in) {
-  const HostIndex own = host(in, in.operand);
+  const HostIndex own = process(in, in.operand);
   const MessageArgument* stated = in.clause.find("condition");
   const auto says = [&](std::string_view id) {
     return stated != nullptr && stated->messages.front().has_template_of({id});
   };
   for (const Impairment& fault : in.run.facts.impairments) {
-    bool matches =
-        own < in.run.facts.hosts.size() && in.run.facts.hosts[own].process == fault.host &&
-        (says("cause.frozen") ? fault.kind == ImpairmentKind::frozen
-                              : (says("cause.down") || says("cause.restarting")) && ends_process(fault.kind));
+    const bool has_kind = says("cause.frozen") ? fault.kind == ImpairmentKind::frozen
+                          : says("cause.without-power")
+                              ? fault.kind == ImpairmentKind::power_lost
+                              : (says("cause.down") || says("cause.restarting")) && ends_process(fault.kind);
+    bool matches = has_kind && fault.host == own;
     if (fault.kind == ImpairmentKind::partitioned && (stated == nullptr || says("cause.isolated")))
       for (const auto& [from, to] : fault.links) matches = matches || from == own || to == own;
     const bool has_times = in.clause.find("from") != nullptr
@@ -84,7 +91,7 @@ bool had_condition(In in) {
 bool was_cut(In in) {
   for (const Impairment& fault : in.run.facts.impairments)
     for (const std::pair<HostIndex, HostIndex>& link :
-         {std::pair{host(in), host(in, "peer")}, std::pair{host(in, "peer"), host(in)}})
+         {std::pair{process(in), host(in, "peer")}, std::pair{host(in, "peer"), process(in)}})
       if (fault.kind == ImpairmentKind::partitioned && is_time(in, "from", fault.begin.at) &&
           is_time(in, "to", fault.end.at) && std::binary_search(fault.links.begin(), fault.links.end(), link))
         return true;
@@ -144,7 +151,8 @@ bool was_cut_from_controller(In in) {
 
 bool timed_out(In in) {
   for (const DisconnectFact& loss : in.run.facts.disconnects)
-    if (loss.client == host(in) && loss.broker == host(in, "peer") && is_time(in, "at", loss.stamp.at))
+    if (in.run.facts.hosts[loss.client].process == process(in) && loss.broker == host(in, "peer") &&
+        is_time(in, "at", loss.stamp.at))
       return loss.request_timeout.count() == number(in.clause, "time");
   return false;
 }
@@ -152,20 +160,20 @@ bool timed_out(In in) {
 bool removed_member(In in) {
   if (in.clause.find("restart") != nullptr) {
     bool restarts = false;
-    for (const Impairment* fault :
-         in.run.faults_of(std::min<HostIndex>(host(in), static_cast<HostIndex>(in.run.facts.hosts.size() - 1))))
-      restarts = restarts || (ends_process(fault->kind) && is_time(in, "restart", fault->end.at));
+    for (const Impairment& fault : in.run.facts.impairments)
+      restarts =
+          restarts || (fault.host == process(in) && ends_process(fault.kind) && is_time(in, "restart", fault.end.at));
     if (!restarts) return false;
   }
   const bool expires = in.clause.find("expiry") != nullptr || in.clause.find("restart") != nullptr;
-  return decides(in, expires ? Decision::member_session_expired : Decision::member_rejoin_timed_out, host(in),
+  return decides(in, expires ? Decision::member_session_expired : Decision::member_rejoin_timed_out, process(in),
                  time(in, "at"));
 }
 
 bool missed_poll(In in) {
   const bool is_long = in.clause.find("time") == nullptr || number(in.clause, "time") > number(in.clause, "limit");
   for (const DecisionFact& fact : in.run.facts.decisions)
-    if (fact.decided.decision == Decision::poll_interval_exceeded && fact.subject.value_or(fact.host) == host(in) &&
+    if (fact.decided.decision == Decision::poll_interval_exceeded && fact.subject.value_or(fact.host) == process(in) &&
         fact.decided.limit == number(in.clause, "limit") && is_long &&
         (in.clause.find("each") == nullptr || (fact.activity && fact.activity->limit == number(in.clause, "each"))))
       return true;
@@ -177,7 +185,8 @@ bool has_parts(In in) {
   for (const Message& part : in.clause.find("parts")->messages) {
     if (Duration{number(part, "time")} > in.finding.to - in.finding.from + 200ms) return false;
     const std::string member = first_name(part.find("what")->messages.front(), "host");
-    if (!member.empty() && (!in.run.host(member) || in.run.view.consumer_driver(*in.run.host(member)) == nullptr))
+    if (!member.empty() && (!in.run.host(member) ||
+                            in.run.view.consumer_driver(in.run.facts.hosts[*in.run.host(member)].process) == nullptr))
       return false;
   }
   return true;
@@ -186,12 +195,12 @@ bool has_parts(In in) {
 // The member received records at one of the stated rates, and that is more than it can process.
 bool was_overloaded(In in) {
   const ConsumerDriver* driver =
-      host(in, "member") < in.run.facts.hosts.size() ? in.run.view.consumer_driver(host(in, "member")) : nullptr;
+      process(in, "member") < in.run.facts.hosts.size() ? in.run.view.consumer_driver(process(in, "member")) : nullptr;
   const Instant from = time(in, "from"), to = time(in, "to");
   std::int64_t records = 0;
   for (const ReadProgress& progress : in.run.facts.waits.progress)
     for (const ProgressPoint& point : progress.points)
-      if (point.owner == host(in, "member") && (point.at == from || point.at == to))
+      if (point.owner == process(in, "member") && (point.at == from || point.at == to))
         records += point.at == from ? -point.log_end : point.log_end;
   if (driver == nullptr || to <= from) return false;
   const std::int64_t rate = records * 1'000'000 / ((to - from) / 1ms), least = number(in.clause, "least");
@@ -208,7 +217,7 @@ bool was_overloaded(In in) {
 // A sample in the wait shows the member at work, at the stated speed.
 bool was_busy(In in) {
   for (const Wait& wait : in.run.facts.waits.waits)
-    if (wait.kind == WaitKind::processing && wait.host == host(in) &&
+    if (wait.kind == WaitKind::processing && wait.host == process(in) &&
         (in.clause.find("each") == nullptr || wait.limit == number(in.clause, "each")))
       return true;
   return false;
@@ -235,6 +244,14 @@ bool exceeds_limit(In in) {
   return is_recorded && (in.clause.find("offered") == nullptr || number(in.clause, "offered") > bytes / 10 * 9);
 }
 
+bool queued_requests(In in) {
+  const std::optional<HostIndex> producer = in.run.host(first_name(in.clause, "host"));
+  const SplitFigures* parts =
+      producer ? find_figures(in.run.result.latency_split, in.run.facts.hosts[*producer].name) : nullptr;
+  return parts != nullptr &&
+         (*parts)[static_cast<std::size_t>(LatencyPart::broker_queue)].max.count() == number(in.clause, "time");
+}
+
 constexpr Predicate kAll[] = {
     {"had_condition", false, had_condition},
     {"was_cut", false, was_cut},
@@ -250,6 +267,7 @@ constexpr Predicate kAll[] = {
     {"was_busy", false, was_busy},
     {"had_transaction", false, had_transaction},
     {"exceeds_limit", false, exceeds_limit},
+    {"queued_requests", false, queued_requests},
 };
 
 }  // namespace cause_checks

@@ -60,6 +60,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"had_transaction", "cause.transaction"},
     {"exceeds_limit", "cause.limit"},
     {"was_cut", "cause.cut"},
+    {"queued_requests", "cause.queued"},
 
     // Partitions and replicas.
     {"leads:host in_condition:host", "wait.failover wait.failover.zookeeper"},

@@ -159,6 +159,8 @@ class ProblemList {
       return is_start_up_effect(result_, result_.findings[index]);
     });
     problem.statement = measured.statement(problem.is_sum ? partitions_of(problem) : Message{});
+    if (problem.figure == Figure::pause)
+      problem.statement.set({"partitions", Message{"problem.a-partition"}}).set({"count", 1});
     problem.rank = ranks_.measured(problem);
     if (problem.figure == Figure::split_keys && own.empty()) refer_to_other_partitioner(problem);
     if (problem.figure == Figure::pause) add_later_pauses(problem);

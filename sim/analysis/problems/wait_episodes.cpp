@@ -10,12 +10,15 @@
 namespace kafkasim::sim {
 namespace {
 
-// One fault stops many partitions in the same way, so the key omits the partition.
-std::string key_of_cause(const Message& cause) { return Message{cause}.set({"partition", "-"}).key(); }
+std::vector<std::string> subject_of(const Message& cause) {
+  const MessageArgument* subject = cause.find("host") != nullptr ? cause.find("host") : cause.find("member");
+  return subject == nullptr ? std::vector<std::string>{} : subject->names;
+}
 
+// One fault stops many partitions in the same way, so the partition and the numbers do not count.
 bool has_cause(const std::vector<Message>& causes, const Message& cause) {
   for (const Message& known : causes)
-    if (key_of_cause(known) == key_of_cause(cause)) return true;
+    if (known.has_template_of(cause) && subject_of(known) == subject_of(cause)) return true;
   return false;
 }
 
@@ -23,12 +26,25 @@ bool has_faults_of(const Finding& finding, const Finding& other) {
   return std::includes(finding.entries.begin(), finding.entries.end(), other.entries.begin(), other.entries.end());
 }
 
-// A shorter wait belongs to an episode if it has the same faults at the same time, or repeats its kind of cause.
-bool belongs_to(const Finding& finding, const Finding& longest) {
-  if (!has_faults_of(longest, finding)) return false;
-  if (shared_time({finding.from, finding.to}, {longest.from, longest.to}) > Duration{}) return true;
-  if (finding.causes.empty() || longest.causes.empty()) return finding.causes.empty() && longest.causes.empty();
-  return finding.causes.front().clause.has_template_of(longest.causes.front().clause);
+// Whether a wait repeats another one at another time.
+bool repeats(const Finding& finding, const Finding& other) {
+  if (finding.causes.empty() || other.causes.empty())
+    return finding.causes.empty() && other.causes.empty() && has_faults_of(other, finding);
+  const Message &own = finding.causes.front().clause, &known = other.causes.front().clause;
+  return own.has_template_of(known) && (has_faults_of(other, finding) || subject_of(own) == subject_of(known));
+}
+
+// A shorter wait belongs to an episode if it has the same faults at the same time, or repeats it. A partition that
+// stops for a second time is not at the same time as its first wait.
+bool belongs_to(const Finding& finding, const ProblemPart& episode, const std::vector<Finding>& findings) {
+  const Finding& longest = findings[episode.findings.front()];
+  if (shared_time({finding.from, finding.to}, episode.span) <= Duration{}) return repeats(finding, longest);
+  for (const std::size_t index : episode.findings)
+    if (const Finding& other = findings[index]; other.type() == FindingType::write_outage &&
+                                                other.client == finding.client &&
+                                                other.partitions == finding.partitions)
+      return repeats(finding, other);
+  return has_faults_of(longest, finding);
 }
 
 Message partitions_named(const Result& result, const std::set<std::string>& names, bool with_noun) {
@@ -39,8 +55,8 @@ Message partitions_named(const Result& result, const std::set<std::string>& name
   if (names.size() <= 2)
     return {with_noun ? "problem.these-partitions" : "problem.in-partition",
             {{"partition", std::vector<std::string>{names.begin(), names.end()}}}};
-  return {all == std::ssize(names) ? "problem.all-partitions" : "problem.some-partitions",
-          {{"count", names.size()}, {"of", std::max(all, std::ssize(names))}}};
+  return {all <= std::ssize(names) ? "problem.all-partitions" : "problem.some-partitions",
+          {{"count", names.size()}, {"of", all}}};
 }
 
 // Gives an episode its statement. Another partition can add the second cause.
@@ -57,9 +73,11 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
       periods.push_back(span);
     if (shared_time(span, episode.span) < Duration{}) continue;
     partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
-    if (episode.reasons.size() == 1 && 2 * finding.amount >= longest.amount && !finding.causes.empty() &&
-        !has_cause(episode.reasons, finding.causes.front().clause))
-      episode.reasons.push_back(finding.causes.front().clause);
+    if (2 * finding.amount < longest.amount || finding.causes.empty()) continue;
+    const Message& cause = finding.causes.front().clause;
+    for (Message& known : episode.reasons)
+      if (subject_of(known) == subject_of(cause)) known.absorb(cause);
+    if (episode.reasons.size() == 1 && !has_cause(episode.reasons, cause)) episode.reasons.push_back(cause);
   }
   Message& statement = episode.statement = problem.statement;
   if (problem.figure != Figure::outage && problem.figure != Figure::pause && problem.figure != Figure::delivery_gap)
@@ -69,27 +87,30 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   statement.set({"time", Duration{episode.amount}});
   if (!partitions.empty())
     statement.set({"partitions", partitions_named(result, partitions, problem.figure == Figure::pause)});
-  if (partitions.size() > 1) statement.set({"most", Message{"problem.up-to"}});
+  if (partitions.size() > 1) statement.set({"most", Message{"problem.up-to"}}).set({"count", partitions.size()});
   if (longest.to >= kStart + result.simulated) statement.set({"note", Message{"problem.until-the-end"}});
   if (periods.size() > 1) statement.set({"note", Message{"problem.longest-of", {{"count", periods.size()}}}});
 }
 
-// Whether `cause` is an outage or a pause that explains the wait, as far as the summary can.
+// Whether the entry of `cause` explains the wait too: it has the wait's causes, or the same faults for about as long.
 bool follows_from(const Result& result, const Problem& wait, const Problem& cause) {
-  if (cause.figure != Figure::outage && cause.figure != Figure::pause && cause.client != wait.client) return false;
   const ProblemPart& own = wait.short_parts.front();
   const Finding& finding = findings_of(result, wait)[own.findings.front()];
   for (const ProblemPart& episode : cause.short_parts) {
-    if (shared_time(own.span, episode.span) < Duration{}) continue;
     bool is_told = !own.reasons.empty(), is_overload = false;
     for (const FindingStep& step : finding.causes) {
       is_told = is_told && has_cause(episode.reasons, step.clause);
       is_overload = is_overload || step.rates != FindingStep::Rates::none;
     }
-    const bool is_as_long = !is_time(wait.kind) || 2 * own.amount <= 3 * episode.amount;
-    if (is_told || wait.kind == SymptomKind::controller ||
-        (is_as_long && !is_overload && has_faults_of(result.findings[episode.findings.front()], finding)))
-      return true;
+    if (is_told && cause.client == wait.client) return true;
+    for (const std::size_t index : episode.findings) {
+      const Finding& other = result.findings[index];
+      if (!is_time(other.kind) || shared_time(own.span, {other.from, other.to}) < Duration{}) continue;
+      const bool is_as_long = !is_time(wait.kind) || 2 * own.amount <= 3 * other.amount;
+      if (wait.kind == SymptomKind::controller || (is_told && is_as_long) ||
+          (is_as_long && !is_overload && has_faults_of(other, finding)))
+        return true;
+    }
   }
   return false;
 }
@@ -106,8 +127,7 @@ void add_short_episodes(const Result& result, Problem& problem) {
       if (!problem.short_parts.empty() && (!has_episodes || finding.weight == 0 || Duration{finding.amount} < 1s))
         continue;
       auto episode = problem.short_parts.begin();
-      while (episode != problem.short_parts.end() && !belongs_to(finding, findings[episode->findings.front()]))
-        ++episode;
+      while (episode != problem.short_parts.end() && !belongs_to(finding, *episode, findings)) ++episode;
       if (episode == problem.short_parts.end() && problem.short_parts.size() == kMostEpisodes) --episode;
       if (episode != problem.short_parts.end())
         episode->findings.push_back(index);
@@ -130,9 +150,10 @@ void mark_consequences(const Result& result, std::vector<Problem>& problems) {
         wait.figure == Figure::unread || wait.kind == SymptomKind::blocked)
       continue;
     for (const Problem& cause : problems)
-      if (&cause != &wait && is_time(cause.kind) && cause.kind != SymptomKind::controller && !cause.is_consequence &&
-          cause.kind != SymptomKind::blocked && !cause.of_start_up && follows_from(result, wait, cause) &&
-          (cause.figure == Figure::outage || cause.figure == Figure::pause || cause.rank > wait.rank)) {
+      if (const bool is_stop = cause.figure == Figure::outage || cause.figure == Figure::pause;
+          is_wait(cause) && !cause.is_consequence && !cause.of_start_up && cause.kind != SymptomKind::blocked &&
+          cause.kind != SymptomKind::controller &&
+          (is_stop || (cause.client == wait.client && cause.rank > wait.rank)) && follows_from(result, wait, cause)) {
         wait.is_consequence = true;
         wait.rank = std::min(wait.rank, cause.rank - 1);
         break;

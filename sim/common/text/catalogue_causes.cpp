@@ -6,6 +6,7 @@ namespace {
 
 constexpr Template kCauseTemplates[] = {
     {"cause.down", "down"},
+    {"cause.without-power", "without power"},
     {"cause.frozen", "frozen"},
     {"cause.restarting", "down and then restarting"},
     {"cause.isolated", "isolated[ from {peer}]"},
@@ -72,13 +73,16 @@ constexpr Template kCauseTemplates[] = {
     {"cause.part.poll", "the next poll() of {host#consumer}"},
     {"cause.overload",
      "[from {since} to {until}, ]{member#consumer} could {member?process|each process} {capacity:record}[ {slowed}], "
-     "and {member?got|each got} {least}[ to {most}][ (the hot partition {hot} got {share} % of all records)]"},
+     "and {member?got|each got} {least}[ to {most}][ from {partitions} partitions]"
+     "[ (the hot partition {hot} got {share} % of all records)]"},
     {"cause.busy", "{host} was processing earlier records[, at {each} each][ {slowed}]"},
 
     {"cause.transaction",
      "an open transaction of {host}[, which was {condition},] held back {partition}[ ({role})][ until it timed out at "
      "{at} (transaction.timeout.ms = {time})]"},
     {"cause.limit", "{limit}[, while {host} sent {offered}/s][, while topic {topic} got {offered}/s]"},
+    {"cause.queued",
+     "the requests of {host} queued for up to {time}, because a broker serves a connection one request at a time"},
     {"cause.cut", "{host} {host?was|were} isolated from {peer} from {from}[ to {to}]"},
     {"cause.stopped", "{host} {host?was|were} {condition} from {from}[ to {to}]"},
     {"cause.no-members",

@@ -23,19 +23,20 @@ struct Harm {
 // The same harm in several variants.
 using SharedHarm = std::vector<Harm>;
 
-// One statement can stand for both if only their amounts differ. Several episodes are matched by their time.
+// The statement without its amount.
+std::string subject_key(const Harm& harm) {
+  return Message{harm.statement()}.set({"time", "-"}).set({"count", 2}).set({"from", kNever}).full_key();
+}
+
+// Several episodes of a wait are matched by their time.
 bool is_same_harm(const Harm& a, const Harm& b) {
   if (a.result == b.result || a.problem->client != b.problem->client ||
       a.problem->of_start_up != b.problem->of_start_up || !a.statement().has_template_of(b.statement()))
     return false;
   if (a.problem->figure == Figure::none) return a.statement().text() == b.statement().text();
-  const auto without_amount = [](const Harm& harm) {
-    return Message{harm.statement()}.set({"time", "-"}).set({"count", 2}).set({"from", kNever}).full_key();
-  };
-  return without_amount(a) == without_amount(b) &&
-         (a.episode == nullptr || b.episode == nullptr ||
-          a.problem->short_parts.size() + b.problem->short_parts.size() == 2 ||
-          shared_time(a.episode->span, b.episode->span) >= Duration{});
+  return a.episode == nullptr || b.episode == nullptr ||
+         a.problem->short_parts.size() + b.problem->short_parts.size() == 2 ||
+         shared_time(a.episode->span, b.episode->span) >= Duration{};
 }
 
 bool is_minor(const Problem& problem) { return is_wait(problem) && (problem.of_start_up || is_slight(problem)); }
@@ -67,17 +68,21 @@ std::vector<SharedHarm> shared_harms(const std::vector<Result>& variants, bool w
 VariantLine statement_of(SharedHarm harms) {
   stable_order(harms, [](const Harm& a, const Harm& b) { return a.amount() > b.amount(); });
   const Harm &worst = harms.front(), &least = harms.back();
-  const auto amount_of = [](const Harm& harm) { return amount_text(harm.problem->figure, harm.amount()); };
+  const auto amount_of = [](const Harm& harm) {
+    return is_time(harm.problem->kind) ? short_duration(Duration{harm.amount()}) : grouped(harm.amount());
+  };
   Message statement = worst.statement();
-  const bool is_equal =
-      harms.size() == 1 || worst.problem->figure == Figure::none || amount_of(worst) == amount_of(least);
-  const bool is_range = !is_equal && is_time(worst.problem->kind) && 2 * worst.amount() <= 3 * least.amount();
+  // A wait of several partitions has "up to" before its time.
+  bool is_range = (worst.problem->figure == Figure::outage || worst.problem->figure == Figure::pause) &&
+                  statement.find("most") == nullptr && amount_of(worst) != amount_of(least) &&
+                  2 * worst.amount() <= 3 * least.amount();
+  for (const Harm& harm : harms) is_range = is_range && subject_key(harm) == subject_key(worst);
   if (is_range)
     statement.set({"time", Message{"problem.range", {{"least", amount_of(least)}, {"most", amount_of(worst)}}}});
   VariantLine line;
   std::vector<Message> others;
   for (const Harm& harm : harms)
-    if (is_equal || is_range || amount_of(harm) == amount_of(worst))
+    if (is_range || harm.statement().text() == worst.statement().text())
       line.variants.push_back(harm.result->variant);
     else
       others.push_back({"problem.in-variant", {{"value", amount_of(harm)}, {"variant", harm.result->variant}}});

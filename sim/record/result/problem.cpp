@@ -78,7 +78,8 @@ std::vector<std::string> problem_details(const Problem& problem) {
     if (!problem.remarks.empty()) lines.push_back(reason_sentences(problem.remarks));
     return lines;
   }
-  if (problem.parts.empty()) return {say("problem.no-cause")};
+  if (problem.parts.empty())
+    return {Message{is_wait(problem) ? "problem.no-listed-cause" : "problem.no-cause"}.sentence()};
   for (const Message& cause :
        is_wait(problem) ? episode_causes(problem, problem.short_parts.front()) : problem.parts.front().reasons)
     lines.push_back(cause.sentence());

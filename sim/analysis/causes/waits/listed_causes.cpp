@@ -22,6 +22,7 @@ ListedCause worded(Message sentence, TopicPartition tp = {}) {
 Message condition(const Impairment& fault, std::string_view peer = {}) {
   if (fault.kind == ImpairmentKind::partitioned)
     return {"cause.isolated", {{"peer", peer.empty() ? Message{} : Message{peer}}}};
+  if (fault.kind == ImpairmentKind::power_lost) return {"cause.without-power"};
   return {fault.kind == ImpairmentKind::frozen ? "cause.frozen" : "cause.down"};
 }
 
@@ -118,6 +119,7 @@ ListedCause below_min_isr(const FactIndex& index, const Wait& root, TopicPartiti
       was_in_isr = was_in_isr || has_broker(fact->change.after.isr, id);
     if (!was_in_isr) missing.push_back(index.host_of(id));
   }
+  std::sort(missing.begin(), missing.end());
   const Span span{small.first->stamp.at, small.end};
   return worded(about(index, "cause.min-isr", tp,
                       {{"missing", index.names(missing)},
@@ -240,12 +242,32 @@ ListedCause former_leader(Chain chain) {
         loss.stamp.at >= chain.at && loss.stamp.at - loss.request_timeout <= chain.at &&
         loss.stamp.at <= later(chain.until, 1s))
       return worded({"cause.request-timeout", {host, peer, {"time", loss.request_timeout}, {"at", loss.stamp.at}}});
-  if (chain.fault->kind != ImpairmentKind::frozen && chain.fault->kind != ImpairmentKind::partitioned) return {};
+  // The host of a process that has ended resets the connection at once, unless it has no power.
+  if (ends_process(chain.fault->kind) && chain.fault->kind != ImpairmentKind::power_lost) return {};
   return worded(
       {"cause.no-response", {host, peer, {"condition", condition(*chain.fault)}, {"to", chain.fault->end.at}}});
 }
 
 // --- Members
+
+// A dynamic member gets a new id when it restarts.
+ListedCause removed_member(Chain chain, HostIndex member, const DecisionFact& removal, bool is_dynamic) {
+  const FactIndex& index = chain.analyzer.index;
+  const Impairment& fault = *chain.fault;
+  const bool expires = removal.decided.decision == Decision::member_session_expired;
+  Message sentence = expires && is_dynamic && ends_process(fault.kind) && fault.end.at < removal.stamp.at
+                         ? Message{"cause.new-member-id", {{"restart", fault.end.at}}}
+                         : Message{"cause.member",
+                                   {{"condition", condition(fault, "cause.from-coordinator")},
+                                    {"expiry", expires ? Message{"cause.expiry"} : Message{}}}};
+  sentence.set({"host", index.name(member)}).set({"at", removal.stamp.at});
+  // A new coordinator begins each session again.
+  if (const std::int32_t group = index.host_fact(member).spec; !index.group_spec(group).share() && expires)
+    for (const LeaderTerm& term :
+         index.partition_facts(index.facts.groups[static_cast<std::size_t>(group)].offsets_partition).terms)
+      if (term.stamp > fault.begin && term.stamp < removal.stamp) sentence.set({"renewed", term.stamp.at});
+  return worded(std::move(sentence));
+}
 
 ListedCause member_session(Chain chain) {
   const FactIndex& index = chain.analyzer.index;
@@ -254,6 +276,12 @@ ListedCause member_session(Chain chain) {
   for (const WaitKind kind : {WaitKind::session, WaitKind::static_session, WaitKind::share_session})
     if (session == nullptr) session = chain.find(kind);
   if (fault == nullptr || !is_host_outage(fault->kind)) return {};
+  // The time in which the only member restarts is a part of the wait for its old session.
+  if (const DecisionId expiry =
+          chain.find(WaitKind::no_members) != nullptr && ends_process(fault->kind)
+              ? chain.decision(fault->host, {Decision::member_session_expired}, fault->end.at, chain.until)
+              : std::nullopt)
+    return removed_member(chain, fault->host, index.facts.decisions[*expiry], true);
   // An isolated owner waits for its brokers, but the expiry of its session ends the wait.
   const Wait* request = chain.find(WaitKind::request);
   const bool is_isolated_owner = session == nullptr && fault->kind == ImpairmentKind::partitioned &&
@@ -262,25 +290,15 @@ ListedCause member_session(Chain chain) {
   const HostIndex member = session != nullptr ? session->host : request->host;
   const DecisionId removal = chain.decision(
       member, {Decision::member_session_expired, Decision::member_rejoin_timed_out}, chain.at, later(chain.until, 1s));
-  const MessageArgument host{"host", index.name(member)};
-  const MessageArgument state{"condition", condition(*fault, "cause.from-coordinator")};
-  if (!removal)
-    return session == nullptr
-               ? ListedCause{}
-               : worded({"cause.member-kept", {host, state, {"from", fault->begin.at}, {"to", fault->end.at}}});
-  const DecisionFact& fact = index.facts.decisions[*removal];
-  const bool expires = fact.decided.decision == Decision::member_session_expired;
-  Message sentence{"cause.member", {host, state, {"expiry", expires ? Message{"cause.expiry"} : Message{}}}};
-  if (expires && session != nullptr && session->kind == WaitKind::session && ends_process(fault->kind) &&
-      fault->end.at < fact.stamp.at)
-    sentence = {"cause.new-member-id", {host, {"restart", fault->end.at}}};
-  sentence.set({"at", fact.stamp.at});
-  // A new coordinator begins each session again.
-  if (const std::int32_t group = index.host_fact(member).spec; !index.group_spec(group).share() && expires)
-    for (const LeaderTerm& term :
-         index.partition_facts(index.facts.groups[static_cast<std::size_t>(group)].offsets_partition).terms)
-      if (term.stamp > fault->begin && term.stamp < fact.stamp) sentence.set({"renewed", term.stamp.at});
-  return worded(std::move(sentence));
+  if (removal)
+    return removed_member(chain, member, index.facts.decisions[*removal],
+                          session != nullptr && session->kind == WaitKind::session);
+  if (session == nullptr) return {};
+  return worded({"cause.member-kept",
+                 {{"host", index.name(member)},
+                  {"condition", condition(*fault, "cause.from-coordinator")},
+                  {"from", fault->begin.at},
+                  {"to", fault->end.at}}});
 }
 
 ListedCause missed_poll(Chain chain) {
@@ -317,6 +335,8 @@ ListedCause busy_member(Chain chain) {
 // --- Clients, links, disks and quotas
 
 ListedCause open_transaction(Chain chain) {
+  if (const Wait* hanging = chain.find(WaitKind::hanging_transaction))
+    return {ListedCause::Kind::worded, chain.analyzer.step_of(*hanging), hanging->partition};
   const Wait* wait = chain.find(WaitKind::transaction);
   if (wait == nullptr) return {};
   const FactIndex& index = chain.analyzer.index;
@@ -370,7 +390,7 @@ ListedCause plain_fault(Chain chain) {
   const FactIndex& index = chain.analyzer.index;
   const Impairment* fault = chain.fault;
   if (fault == nullptr || chain.find(WaitKind::stale_leader) != nullptr || chain.find(WaitKind::min_isr) != nullptr ||
-      chain.is_state(WaitKind::processing))
+      chain.is_state(WaitKind::processing) || (chain.is_busy() && rebalance_step(chain).state != nullptr))
     return {};
   const MessageArgument from{"from", fault->begin.at}, to{"to", fault->end.at};
   if (const Wait* request = chain.find(WaitKind::request);
@@ -413,11 +433,12 @@ ListedCause configured_wait(Chain chain) {
                                   share_lock,
                                   share_lock_limit,
                                   share_held_batch,
-                                  hanging_transaction,
                                   schema_lookup};
-  const bool is_far = chain.is_state(network) && Duration{chain.state->limit} >= 2ms;
-  if (chain.state == nullptr || (!is_far && std::count(std::begin(kStates), std::end(kStates), chain.state->kind) == 0))
-    return {};
+  if (chain.state == nullptr || std::count(std::begin(kStates), std::end(kStates), chain.state->kind) == 0) {
+    const Wait& last = chain.analyzer.wait(chain.chain.back());
+    const bool is_on_its_way = last.kind == network || last.kind == request || last.kind == replica_fetch_wait;
+    return is_on_its_way ? ListedCause{.kind = ListedCause::Kind::round_trip, .state = &last} : ListedCause{};
+  }
   const FindingStep& step = chain.analyzer.step_of(*chain.state);
   return step ? ListedCause{ListedCause::Kind::worded, step, chain.state->partition} : ListedCause{};
 }
@@ -431,8 +452,11 @@ constexpr ListedCause (*kList[])(Chain) = {missing_controller, offline_partition
 }  // namespace listed_causes
 
 ListedCause listed_cause(const ChainFacts& facts) {
-  for (const auto cause_in : listed_causes::kList)
-    if (ListedCause cause = cause_in(facts); cause.kind != ListedCause::Kind::none) return cause;
+  for (const auto cause_in : listed_causes::kList) {
+    ListedCause cause = cause_in(facts);
+    cause.is_of_one_host = cause_in == listed_causes::failed_leader;
+    if (cause.kind != ListedCause::Kind::none) return cause;
+  }
   return {};
 }
 

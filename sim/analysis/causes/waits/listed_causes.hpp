@@ -12,12 +12,14 @@ struct ListedCause {
     worded,       // `step` has its sentence
     busy_member,  // the member of `state` processes earlier records
     rebalance,    // a rebalance waits for `state`
+    round_trip,   // a healthy request or its replication is on its way; `state` is the end of the chain
   };
   Kind kind = Kind::none;
   /// Its times are those of recorded events, and never those of a sample.
   FindingStep step{};
   TopicPartition partition{};  // that the sentence is about
   const Wait* state = nullptr;
+  bool is_of_one_host = false;  // the sentence cannot name a further host
 };
 
 ListedCause listed_cause(const ChainFacts& facts);

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "core/base/stable_order.hpp"
+#include "sim/analysis/causes/slow_records.hpp"
 #include "sim/analysis/causes/waits/listed_causes.hpp"
 #include "sim/analysis/causes/waits/wait_description.hpp"
 #include "sim/record/recorder/activity.hpp"
@@ -30,6 +31,10 @@ struct Share {
 };
 
 bool is_longer(const Share& a, const Share& b) { return a.time > b.time; }
+
+bool is_slower(const Wait& trip, const Wait& other) {
+  return trip.kind == WaitKind::network && (other.kind != WaitKind::network || trip.limit > other.limit);
+}
 
 // --- Overloaded members
 
@@ -81,6 +86,14 @@ Duration time_per_record(const FactIndex& index, HostIndex member, Span period) 
   return time;
 }
 
+bool has_changing_load(const Scenario& scenario) {
+  for (const ProducerSpec& spec : scenario.producers)
+    if ((spec.rate.kind != RateSpec::Kind::even && spec.rate.kind != RateSpec::Kind::poisson) || spec.has_start ||
+        spec.stop || spec.count)
+      return true;
+  return !scenario.timeline.empty();
+}
+
 // Extends the capacity of one member to all members with that capacity that get more.
 FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
   const Span period = capacity.rate_period;
@@ -88,7 +101,7 @@ FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
   const MemberSpec& spec = index.view.consumer_driver(member)->member;
   const std::int64_t limit = capacity.clause.find("capacity")->number;
   const std::map<HostIndex, Inflow> members = inflows(index.facts.waits, index.host_fact(member).spec, period);
-  std::vector<HostIndex> overloaded;
+  std::vector<std::string> overloaded;
   std::int64_t least = members.at(member).records, most = least, all = 0, partitions = 0;
   for (const auto& [other, inflow] : members) {
     all += inflow.records;
@@ -98,12 +111,12 @@ FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
                           (workers.order != WorkerSpec::Order::partition || workers.threads == 0) &&
                           time_per_record(index, other, period) == time_per_record(index, member, period);
     if (other != member && (!is_alike || rate_in(inflow.records, period).per_1000s <= limit + limit / 20)) continue;
-    overloaded.push_back(other);
+    overloaded.push_back(index.host_fact(other).name);
     least = std::min(least, inflow.records);
     most = std::max(most, inflow.records);
   }
   Message sentence{"cause.overload",
-                   {{"member", index.names(overloaded)},
+                   {{"member", overloaded},
                     {"capacity", Rate{limit}},
                     {"least", rate_in(least, period)},
                     {"from", period.begin},
@@ -117,8 +130,7 @@ FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
   if (const Inflow& own = members.at(member); rate_in(own.busiest, period).per_1000s > limit && partitions > 1 &&
                                               own.busiest * (partitions - 1) > 2 * (all - own.busiest))
     sentence.set({"hot", index.name(own.busiest_partition)}).set({"share", 100 * own.busiest / all});
-  if (period.begin > kStart + 8s || later(period.end, 3s) < std::min(index.facts.traffic_end.at, index.facts.end.at))
-    sentence.set({"since", period.begin}).set({"until", period.end});
+  if (has_changing_load(index.view.scenario())) sentence.set({"since", period.begin}).set({"until", period.end});
   FindingStep step = capacity;
   step.clause = std::move(sentence);
   return step;
@@ -143,7 +155,7 @@ Message rebalance_part(const FactIndex& index, const Wait& state) {
   return {kind == listener     ? "cause.part.listener"
           : kind == committing ? "cause.part.commit"
                                : "cause.part.poll",
-          {{"host", index.name(state.host)}}};
+          {{"host", index.host_fact(state.host).name}}};
 }
 
 // --- One wait
@@ -243,11 +255,15 @@ class CauseShares {
 
   Share& share_of(const Classified& one) {
     const ListedCause& cause = one.cause;
-    for (Share& share : shares_)
-      if (share.kind == cause.kind &&
-          (cause.kind == Kind::none ? share.has_fault == (one.fault != nullptr)
-                                    : cause.kind != Kind::worded || share.step.absorb(cause.step)))
-        return share;
+    for (Share& share : shares_) {
+      if (share.kind != cause.kind) continue;
+      if (cause.kind == Kind::round_trip && is_slower(*cause.state, *share.state)) share.state = cause.state;
+      const bool is_same = cause.kind == Kind::none     ? share.has_fault == (one.fault != nullptr)
+                           : cause.kind != Kind::worded ? true
+                           : cause.is_of_one_host       ? share.step.clause == cause.step.clause
+                                                        : share.step.absorb(cause.step);
+      if (is_same) return share;
+    }
     return shares_.emplace_back(Share{cause.kind, cause.step, cause.state, one.fault != nullptr});
   }
 
@@ -330,13 +346,17 @@ FindingStep poll_before_pause(const Analyzer& analyzer, const Finding& pause) {
 }
 
 // A wait that the graph does not show, as in a queue or a mirror, has the recorded fact that its rule has chosen.
-std::vector<FindingStep> recorded_causes(const Analyzer& analyzer, const Explanation& explanation) {
+std::vector<FindingStep> recorded_causes(const Analyzer& analyzer, const Finding& finding) {
+  const Explanation& explanation = finding.explanation;
   if (FindingStep rates = rates_of(analyzer.index, explanation)) return {std::move(rates)};
+  if (explanation.cause == Cause::unknown) return {};
+  if (finding.type() == FindingType::processed_late) {
+    if (FindingStep slow = slow_activity(analyzer.index, *explanation.host, finding.from, finding.to)) return {slow};
+    if (explanation.steps.size() > 2) return {explanation.steps.back()};  // the first two only measure the wait
+  }
   std::vector<FindingStep> causes;
-  if (explanation.cause == Cause::unknown) return causes;
   for (const FindingStep& step : explanation.steps)
-    if (!step.is_observed() && !step.is(StepKind::delayed_record) && !step.is(StepKind::premise))
-      causes.push_back(step);
+    if (!step.is_observed() && !step.is(StepKind::delayed_record)) causes.push_back(step);
   // The faults come last in an explanation, and its deciding facts first.
   if (causes.size() > 2) std::erase_if(causes, [](const FindingStep& step) { return step.is_fault(); });
   if (causes.size() > 2) causes.erase(causes.begin(), causes.end() - 2);
@@ -358,13 +378,16 @@ void add_short_causes(const Analyzer& analyzer, Finding& finding) {
   using namespace short_cause_rules;
   const bool is_wait = is_time(finding.kind) || finding.kind == SymptomKind::lag;
   if (finding.explanation.samples.empty()) {
-    if (is_wait) finding.causes = recorded_causes(analyzer, finding.explanation);
+    if (is_wait) finding.causes = recorded_causes(analyzer, finding);
     return;
   }
   finding.causes = CauseShares{analyzer, finding}.choose();
   finding.explanation.samples = {};
-  if (finding.kind != SymptomKind::pause) return;
-  FindingStep trigger = poll_before_pause(analyzer, finding);
+  // A preloaded backlog, a failing record or a missed poll() comes before all that the samples show.
+  const FindingStep* premise = is_wait ? finding.explanation.find(StepKind::premise) : nullptr;
+  FindingStep trigger = premise != nullptr                   ? *premise
+                        : finding.kind == SymptomKind::pause ? poll_before_pause(analyzer, finding)
+                                                             : FindingStep{};
   if (!trigger) return;
   std::erase_if(finding.causes, [&](const FindingStep& cause) { return trigger.absorb(cause); });
   finding.causes.insert(finding.causes.begin(), std::move(trigger));
