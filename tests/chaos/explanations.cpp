@@ -153,6 +153,8 @@ class Properties {
     for (const Finding& finding : result.findings) {
       check_.compared.insert(check_.compared.end(), finding.explanation.steps.size(), "claims");
       if (sim::has_record_history(finding.kind)) history_is_in_order(finding);
+      const std::vector<sim::Message> causes = sim::short_causes(finding);
+      require("brief", causes.size() <= 2, "a long cause: " + sim::reason_sentences(causes));
       if (finding.weight == 0) continue;
       ++check_.findings;
       if (finding.explanation.cause == sim::Cause::unknown) check_.unknown.push_back(described(finding));

@@ -4,6 +4,7 @@ endif()
 kafkasim_unit_tests(sim
   analysis/causes/causes_test.cpp analysis/claims/checker_test.cpp analysis/story/story_test.cpp
   analysis/causes/steps_test.cpp analysis/problems/incidents_test.cpp analysis/problems/wait_causes_test.cpp
+    analysis/problems/short_histories_test.cpp
   commands/cli/command_line_test.cpp commands/cli/compare_command_test.cpp commands/cli/drill_command_test.cpp
   commands/cli/learn_command_test.cpp
   commands/cli/explore_command_test.cpp commands/cli/help_and_hints_test.cpp commands/cli/output_errors_test.cpp

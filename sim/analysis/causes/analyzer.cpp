@@ -19,15 +19,23 @@ std::size_t enclosing_fault(const Facts& facts, std::size_t id) {
   return id;
 }
 
-// Records share a history only if the same machines took part in each step. The exception is one machine that stands
-// for another partition, such as its leader or its consumer.
-bool has_same_machines(const Finding& earlier, const Finding& added) {
+bool names_other_error(const Message& known, const Message& added) {
+  for (const char* name : {"error", "exception"})
+    if (known.find(name) != nullptr && added.find(name) != nullptr && *known.find(name) != *added.find(name))
+      return true;
+  return false;
+}
+
+// Records share a history only if each step has the same error and the same machines. The exception is one machine
+// that stands for another partition, such as its leader or its consumer.
+bool has_same_history(const Finding& earlier, const Finding& added) {
   const std::vector<FindingStep>&known = earlier.explanation.steps, &steps = added.explanation.steps;
   const bool has_other_partitions =
       std::find_first_of(added.partitions.begin(), added.partitions.end(), earlier.partitions.begin(),
                          earlier.partitions.end()) == added.partitions.end();
   const std::vector<HostIndex>* own = nullptr;
   for (std::size_t i = 0; i < std::min(known.size(), steps.size()); ++i) {
+    if (names_other_error(known[i].clause, steps[i].clause)) return false;
     if (known[i].hosts == steps[i].hosts || known[i].clause == steps[i].clause || steps[i].is_observed()) continue;
     if (!has_other_partitions || steps[i].hosts.size() != 1 || known[i].hosts.size() > earlier.partitions.size() ||
         (own != nullptr && *own != steps[i].hosts))
@@ -111,7 +119,7 @@ void Analyzer::add(Finding finding) {
     const bool near =
         finding.from <= later(earlier.to, kMergeWindow) && earlier.from <= later(finding.to, kMergeWindow);
     if (earlier.kind != finding.kind || earlier.client != finding.client || !(earlier.symptom == finding.symptom) ||
-        !near || !has_same_machines(earlier, finding) || !earlier.explanation.absorb(finding.explanation))
+        !near || !has_same_history(earlier, finding) || !earlier.explanation.absorb(finding.explanation))
       continue;
     earlier.amount += finding.amount;
     earlier.part += finding.part;

@@ -222,11 +222,13 @@ class FailureAnalysis {
                            : partition->replicas.size() == 1 ? Cause::only_one_copy
                                                              : Cause::coordinator_unavailable;
       explanation_.partition = tp;
-      Analyzer::cite(explanation_, {follower     ? "reason.coordinator-follower"
-                                    : has_leader ? "reason.coordinator"
-                                                 : "reason.no-coordinator",
-                                    {{"broker", analyzer_.index.name(analyzer_.index.host_of(broker))},
-                                     {"partition", analyzer_.index.name(tp)}}});
+      const HostIndex host = analyzer_.index.host_of(broker);
+      FindingStep role{follower     ? "reason.coordinator-follower"
+                       : has_leader ? "reason.coordinator"
+                                    : "reason.no-coordinator",
+                       {{"broker", analyzer_.index.name(host)}, {"partition", analyzer_.index.name(tp)}}};
+      if (has_leader) role.hosts = {host};
+      Analyzer::cite(explanation_, std::move(role));
       analyzer_.cite(explanation_, outage);
     }
     if (explanation_.cause == Cause::unknown && has_leader) explain_offline_replica(tp, *partition);

@@ -61,6 +61,8 @@ Cause cause_of_worker_commit(const GroupSpec& group, const MemberSpec& member) {
   return commits_finished && commits_positions ? Cause::committed_unfinished_on_revocation : Cause::unknown;
 }
 
+bool calls_close(ImpairmentKind kind) { return kind == ImpairmentKind::shut_down || kind == ImpairmentKind::exited; }
+
 void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
   for (const Unworked& records : history.unworked()) {
     Finding finding{.kind = SymptomKind::skipped,
@@ -94,7 +96,14 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
       Analyzer::cite(finding.explanation,
                      {StepKind::committed_early, {automatic ? "reason.auto-commit" : "reason.committed-first"}});
     }
-    analyzer.cite(finding.explanation, analyzer.index.outage_of(records.member, records.at - 1ns, records.at));
+    // Without worker threads, the next poll() follows the processing. Only close() can commit before that.
+    const ImpairmentId stop = analyzer.index.outage_of(records.member, records.at - 1ns, records.at);
+    Message& commit = finding.explanation.steps.back().clause;
+    if (automatic && member.workers.threads > 0)
+      commit.set({"threads", member.workers.threads});
+    else if (automatic && !config.client.is_librdkafka() && stop && calls_close(analyzer.facts.impairments[*stop].kind))
+      commit.set({"call", "close()"});
+    analyzer.cite(finding.explanation, stop);
     analyzer.add(std::move(finding));
   }
 }

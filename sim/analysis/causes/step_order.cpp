@@ -7,6 +7,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
+#include "sim/record/result/steps/record_history.hpp"
 
 namespace kafkasim::sim {
 namespace step_order {
@@ -63,11 +64,6 @@ constexpr Proof kProofs[] = {
 // With these effects, the step tells the state in which the fault found the records.
 bool interrupts_step(FaultEffect effect) {
   return effect == before_response || effect == before_processing || effect == before_output;
-}
-
-bool follows_silence(Decision decision) {
-  return decision == Decision::member_session_expired || decision == Decision::client_session_expired ||
-         decision == Decision::poll_interval_exceeded || decision == Decision::member_rejoin_timed_out;
 }
 
 bool proves(const Proof& proof, const FindingStep& step, const Impairment& fault) {
@@ -162,7 +158,7 @@ std::vector<Place> places_of(const Facts& facts, const Finding& finding) {
 void complete_steps(const Facts& facts, Finding& finding) {
   std::vector<FindingStep>& steps = finding.explanation.steps;
   step_order::choose_emphasis(finding.explanation);
-  if (has_record_history(finding.kind)) step_order::link_faults(facts, finding);
+  if (has_record_history(finding.kind) || finding.kind == SymptomKind::errors) step_order::link_faults(facts, finding);
   const std::vector<step_order::Place> places = step_order::places_of(facts, finding);
   std::vector<std::size_t> order(steps.size());
   std::iota(order.begin(), order.end(), 0);

@@ -319,6 +319,12 @@ bool took_new_group_id(In in) {
 bool has_workers(In in) {
   return group_has(in, [](const GroupSpec& spec, const GroupFacts&) { return spec.prototype.workers.threads > 0; });
 }
+// The member that decided has the worker threads that the clause names, if it names any.
+bool has_stated_threads(In in) {
+  const ConsumerDriver* member = in.run.view.consumer_driver(in.finding.explanation.host.value_or(0));
+  return in.clause.find("threads") == nullptr ||
+         (member != nullptr && member->member.workers.threads == number_in(in, "threads"));
+}
 bool had_slow_record(In in) {
   const auto& consumers = in.run.view.slow_records().consumers;
   return any(consumers,
@@ -469,9 +475,13 @@ bool has_capacity(In in) {
 }
 
 bool has_full_poll(In in) {
-  const ConsumerConfig& config = member_in(in).config;
-  return number_in(in, "records") == config.max_poll_records &&
-         Duration{number_in(in, "limit")} == config.max_poll_interval && number_in(in, "time") > number_in(in, "limit");
+  const std::int64_t records = std::max<std::int64_t>(1, number_in(in, "records"));
+  return any(in.run.facts.decisions, [&](const DecisionFact& fact) {
+    return fact.decided.decision == Decision::poll_interval_exceeded && fact.activity &&
+           fact.host == in.run.host(name_in(in, "member")) && fact.stamp.at <= in.at &&
+           (records == 1 || records == fact.decided.observed) && number_in(in, "limit") == fact.decided.limit &&
+           number_in(in, "time") == records * fact.activity->limit && number_in(in, "time") > fact.decided.limit;
+  });
 }
 
 // The group's positions from the stated time on redelivered at least that many records.
@@ -556,6 +566,7 @@ constexpr Predicate kAll[] = {
     {"missed", false, has_missed_records},
     {"new_group_id", false, took_new_group_id},
     {"has_workers", false, has_workers},
+    {"stated_threads", false, has_stated_threads},
     {"resent_while_pending", false, resent_while_pending},
     {"acks", false, used_acks},
     {"not_idempotent", false, lacks_idempotence},

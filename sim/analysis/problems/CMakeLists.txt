@@ -2,4 +2,4 @@
 kafkasim_module(problems
   DEPENDS result
   SOURCES incident_sentences.cpp
-    problem_kinds.cpp problem_ranks.cpp problems.cpp record_parts.cpp wait_episodes.cpp wait_states.cpp)
+    problem_kinds.cpp problem_ranks.cpp problems.cpp record_parts.cpp short_parts.cpp wait_episodes.cpp wait_states.cpp)

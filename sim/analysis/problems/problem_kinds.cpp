@@ -88,14 +88,13 @@ bool is_covered(const Result& result, const FigureValue& value) {
 
 }  // namespace
 
-Message ProblemFigure::statement(const Message& partitions) const {
+Message ProblemFigure::statement() const {
   if (claim_of(value.figure) == std::size(kClaims)) return figure_message(value);
   return {"problem." + std::string{id_of(value.figure)},
           {{"client", client_message(value.role, value.client)},
            {"count", value.amount},
            {"time", Duration{value.amount}},
-           {"qualifier", qualifier},
-           {"partitions", partitions}}};
+           {"qualifier", qualifier}}};
 }
 
 std::vector<ProblemFigure> problem_figures(const Result& result, bool with_repeats) {

@@ -33,8 +33,8 @@ struct ProblemFigure {
   FigureValue value;    // it may be 0
   Message qualifier{};  // such as "after start-up"
 
-  /// Such as "3 acknowledged records from producer checkout are lost".
-  Message statement(const Message& partitions = {}) const;
+  /// Such as "producer checkout loses 3 acknowledged records".
+  Message statement() const;
 };
 
 /// The harms of all clients. Those of one client follow each other, in the order in which they claim findings.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -100,10 +99,7 @@ class ProblemList {
     for (std::size_t i = 0; i < result.findings.size(); ++i) order.push_back(i);
     stable_order(order,
                  [&](std::size_t a, std::size_t b) { return result.findings[a].amount > result.findings[b].amount; });
-    for (const std::size_t index : order)
-      unclaimed_[without_instance(result.findings[index].client)].push_back(index);
-    for (const auto& [partition, figures] : result.partitions)
-      ++topic_sizes_[partition.substr(0, partition.rfind('-'))];
+    for (const std::size_t index : order) unclaimed_[without_instance(result.findings[index].client)].push_back(index);
   }
 
   std::vector<Problem> make() {
@@ -127,7 +123,10 @@ class ProblemList {
       if (is_wait(problem)) add_short_episodes(result_, problem);
     mark_consequences(result_, problems_);
     stable_order(problems_, [](const Problem& a, const Problem& b) { return a.rank > b.rank; });
-    for (const Problem& problem : problems_) check_parts(problem);
+    for (Problem& problem : problems_) {
+      check_parts(problem);
+      if (problem.is_sum) shorten_problem(result_, problem);
+    }
     return std::move(problems_);
   }
 
@@ -158,7 +157,7 @@ class ProblemList {
     problem.of_start_up = !own.empty() && std::all_of(own.begin(), own.end(), [&](std::size_t index) {
       return is_start_up_effect(result_, result_.findings[index]);
     });
-    problem.statement = measured.statement(problem.is_sum ? partitions_of(problem) : Message{});
+    problem.statement = measured.statement();
     if (problem.figure == Figure::pause)
       problem.statement.set({"partitions", Message{"problem.a-partition"}}).set({"count", 1});
     problem.rank = ranks_.measured(problem);
@@ -278,35 +277,17 @@ class ProblemList {
       const Finding& largest = findings[similar.front()];
       Problem problem{.kind = largest.kind, .client = client, .total = largest.amount, .statement = largest.symptom};
       add_episodes(findings, similar, problem);
+      if (!is_time(problem.kind) && problem.kind != SymptomKind::lag) add_up_parts(result_, problem);
       problem.of_start_up = is_start_up_effect(result_, largest);
       problem.rank = ProblemRanks::unmeasured(problem, largest);
       problems_.push_back(std::move(problem));
     }
   }
 
-  // "orders-0" or "2 of 6 partitions affected". It is empty unless the findings cover the problem.
-  Message partitions_of(const Problem& problem) {
-    std::set<std::string> partitions, topics;
-    for (const ProblemPart& part : problem.parts) {
-      for (const std::size_t index : part.findings)
-        partitions.insert(result_.findings[index].partition_names.begin(),
-                          result_.findings[index].partition_names.end());
-      if (part.findings.empty()) return {};
-    }
-    std::int64_t of = 0;
-    for (const std::string& partition : partitions)
-      if (const std::string topic = partition.substr(0, partition.rfind('-')); topics.insert(topic).second)
-        of += topic_sizes_[topic];
-    if (partitions.empty() || problem.unexplained > 0 || of < std::ssize(partitions)) return {};
-    if (of == 1) return {"problem.in-partition", {{"partition", *partitions.begin()}}};
-    return {"problem.in-partitions", {{"count", partitions.size()}, {"of", of}}};
-  }
-
   const Result& result_;
   const bool asks_about_latency_ = asks_about_latency(result_);
   ProblemRanks ranks_{result_};
   std::map<std::string, std::vector<std::size_t>> unclaimed_;  // findings by client, the largest first
-  std::map<std::string, std::int64_t> topic_sizes_;
   std::map<std::string, std::vector<std::size_t>> waits_;  // in `problems_`, by client
   std::vector<Problem> problems_;
 };

@@ -21,6 +21,13 @@ void mark_consequences(const Result& result, std::vector<Problem>& problems);
 /// Defined in record_parts.cpp: adds what only the whole problem shows. That is a last sentence that all parts share,
 /// or a last part without findings.
 void complete_record_parts(const Result& result, Problem& problem);
+/// Defined in record_parts.cpp: makes a problem that no figure measures the sum of its parts, each with one finding.
+void add_up_parts(const Result& result, Problem& problem);
+/// Defined in record_parts.cpp: how many indeterminate records are in the log. Empty if the figures do not determine
+/// it.
+Message indeterminate_in_log(const Result& result, const Problem& problem);
+/// Defined in short_parts.cpp: gives a problem that is a sum its short parts, and adds to its statement what they omit.
+void shorten_problem(const Result& result, Problem& problem);
 /// Defined in wait_states.cpp: the states that were observed during a wait, in the order of time.
 std::vector<Message> wait_states(const Finding& finding);
 

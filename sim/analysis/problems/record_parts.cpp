@@ -1,4 +1,5 @@
 // Adds the sentences on records that only a whole problem can have.
+#include <set>
 #include <utility>
 
 #include "sim/analysis/problems/problems.hpp"
@@ -26,7 +27,8 @@ std::string_view history_of_remainder(const Result& result, const Problem& probl
   return problem.figure == Figure::processed_again && (*group)["redelivered"] == 0 ? "history.several-offsets" : "";
 }
 
-// How many indeterminate records are in the log. Empty if the figures do not determine that.
+}  // namespace
+
 Message indeterminate_in_log(const Result& result, const Problem& problem) {
   std::int64_t count = 0, total = 0;
   for (const auto& [name, figures] : result.records) {
@@ -39,7 +41,26 @@ Message indeterminate_in_log(const Result& result, const Problem& problem) {
   return {"history.indeterminate-in-log", {{"count", count}, {"total", total}}};
 }
 
-}  // namespace
+void add_up_parts(const Result& result, Problem& problem) {
+  problem.is_sum = true;
+  problem.total = 0;
+  const Finding* first = &result.findings[problem.parts.front().findings.front()];
+  std::set<std::string> clients, partitions;
+  for (const ProblemPart& part : problem.parts) {
+    const Finding& finding = result.findings[part.findings.front()];
+    if (finding.stamp < first->stamp) first = &finding;
+    problem.total += part.amount;
+    if (const MessageArgument* client = finding.symptom.find("client"))
+      clients.insert(client->names.begin(), client->names.end());
+    partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
+  }
+  problem.statement = first->symptom;
+  problem.statement.set({"count", problem.total}).set({"until", kNever}).set({"part", ""});
+  problem.statement.set({"partitions", std::vector<std::string>{partitions.begin(), partitions.end()}});
+  if (clients.size() < 2) return;
+  const bool is_group = find_figures(result.delivery, problem.client) != nullptr;
+  problem.statement.set({"client", Message{is_group ? "name.group" : "name.producer", {{"name", problem.client}}}});
+}
 
 void complete_record_parts(const Result& result, Problem& problem) {
   const bool has_remainder = problem.unexplained > 0;

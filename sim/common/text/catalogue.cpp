@@ -34,7 +34,7 @@ const std::vector<Template>& templates() {
           warning_templates, why_templates,     quota_templates,    diagram_templates,   summary_templates,
           problem_templates, schema_templates,  command_templates,  share_templates,     mirror_templates,
           outside_templates, control_templates, security_templates, operation_templates, test_templates,
-          picture_templates, cause_templates})
+          picture_templates, cause_templates, short_templates})
       for (const Template& entry : part()) {
         const bool fresh = by_id.emplace(entry.id, &entry).second;
         INVARIANT(fresh, "a message id has one template");

@@ -79,5 +79,6 @@ std::span<const Template> security_templates();
 std::span<const Template> operation_templates();
 std::span<const Template> warning_templates();
 std::span<const Template> picture_templates();
+std::span<const Template> short_templates();
 
 }  // namespace kafkasim::sim

@@ -438,7 +438,7 @@ std::span<const Template> finding_templates() {
       {"reason.failing-offset", "the application could not process offset {offset} of {partition}"},
       {"reason.offset-stored",
        "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and auto-commit "
-       "committed them before the records were processed"},
+       "committed them before the records were processed[ by {threads:worker thread}]"},
       {"reason.not-joined", "{host} had not joined the group yet"},
       {"reason.offset-stored.timer",
        "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and the "
@@ -451,7 +451,10 @@ std::span<const Template> finding_templates() {
        "= {limit})"},
       {"reason.new-member-id", "the consumer joined with a new member ID, and the coordinator still knew the old one"},
       {"reason.no-leave", "the client stopped its heartbeats without leaving the group"},
-      {"reason.auto-commit", "auto-commit committed everything that poll() had returned, before it was processed"},
+      {"reason.auto-commit",
+       "[the poll loop passed the records to {threads:worker thread} and polled on, so ]auto-commit[ in {call}] "
+       "committed "
+       "everything that poll() had returned, before it was processed"},
       {"reason.rebalance-trigger", "the rebalance started at {at} because {trigger}"},
       {"reason.not-rejoined", "{broker} had not rejoined the ISR yet"},
       {"reason.controller-unavailable", "the controller was unavailable"},
@@ -476,8 +479,10 @@ std::span<const Template> finding_templates() {
        "at {each} each[ on {threads:worker thread}], {member} could process {capacity:record}, and its "
        "{partitions:partition} received {written} between {from} and {to}"},
       {"reason.full-poll",
-       "[at {each} each, ]a full poll() of {records:record} takes {time}, more than max.poll.interval.ms = {limit}",
+       "[at {each} each, ]one poll() of {records:record} takes {time}, more than max.poll.interval.ms = {limit}",
        "each records time limit | member"},
+      {"reason.long-record", "one record takes {time}, more than max.poll.interval.ms = {limit}",
+       "time limit | member"},
       {"reason.went-back",
        "at {at}, the group went back to its committed offsets, so the backlog includes {records:record} that it had "
        "already received"},

@@ -47,10 +47,9 @@ const char* picture_of(const Problem& problem, const std::vector<PauseChart>& pa
   return "";
 }
 
-// The summary's first sentence on a full poll() that takes too long, or else on the capacity of a slow member.
+// The summary's first sentence on a poll() that takes too long, or else on the capacity of a slow member.
 std::string capacity_sentence(const Result& result) {
-  const Message full_poll{"reason.full-poll",
-                          {{"member", "-"}, {"records", 0}, {"time", Duration{}}, {"limit", Duration{}}}};
+  const Message full_poll{"reason.full-poll"}, long_record{"reason.long-record"};
   std::vector<const std::vector<Message>*> lists;
   for (const Incident& incident : result.incidents)
     for (const ExplainedWait& wait : incident.waits) lists.push_back(&wait.sentences);
@@ -59,7 +58,8 @@ std::string capacity_sentence(const Result& result) {
   for (const bool of_poll : {true, false})
     for (const std::vector<Message>* sentences : lists)
       for (const Message& sentence : *sentences)
-        if (of_poll ? sentence.has_template_of(full_poll) : sentence.find("capacity") != nullptr)
+        if (of_poll ? sentence.has_template_of(full_poll) || sentence.has_template_of(long_record)
+                    : sentence.find("capacity") != nullptr)
           return sentence.sentence();
   return "";
 }

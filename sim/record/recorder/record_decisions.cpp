@@ -204,6 +204,8 @@ std::size_t Recording::add_decision(HostIndex origin, const Decided& decided) {
   if (refusing) fact.other = refusing;
   if (decided.decision == Decision::producer_replaced) fact.other = requester();
   if (decided.decision == Decision::rejoin_for_metadata) fact.after_rebootstrap = follows_rebootstrap(origin);
+  // The client's heartbeat thread does not know how many records the application is processing.
+  if (decided.decision == Decision::poll_interval_exceeded) fact.decided.observed = hosts_[origin].process.polled;
   if (subject && has_activity(decided.decision) && concerns_running_process(fact))
     if (const auto activity = activity_of(world(), *subject)) std::tie(fact.activity, fact.activity_since) = *activity;
   if (subject) fact.impairment = impairment_of(fact);

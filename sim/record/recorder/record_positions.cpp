@@ -209,7 +209,9 @@ void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
   if (driver.calling) record_scripted_poll(origin, returned);
   if (!returned.exception.empty()) hosts_[origin].process.poll_threw = now_.event;
   if (driver.member.share) return;  // ShareHistory explains its redeliveries
+  hosts_[origin].process.polled = 0;
   for (const PolledRecords& range : returned.records) {
+    hosts_[origin].process.polled += range.count;
     Consumption& consumption = groups_[driver.group].partitions[range.partition];
     consumption.last_consumer = origin;
     if (std::exchange(consumption.poll_event, now_.event) != now_.event) consumption.poll_start = range.first.value();

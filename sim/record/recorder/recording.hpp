@@ -74,9 +74,10 @@ class Recording {
     DecisionId removal{};                   // the coordinator's decision to remove it
     DecisionId write_rejection{};           // the rejection of the coordinator's write for its last request
     BrokerError broker_error{};
-    std::uint64_t poll_threw = 0;                    // the last event in which poll() threw
-    IdMap<TopicPartition, std::size_t> resets{};     // decisions that wait for a position
-    std::vector<TopicPartition> paused{};            // partitions that were paused when they were revoked
+    std::uint64_t poll_threw = 0;                 // the last event in which poll() threw
+    std::int64_t polled = 0;                      // the records that its last poll() returned
+    IdMap<TopicPartition, std::size_t> resets{};  // decisions that wait for a position
+    std::vector<TopicPartition> paused{};         // partitions that were paused when they were revoked
     // State of a producer.
     std::pair<PayloadId, DecisionId> own_decision{};
     DecisionId coordinator_decision{};  // lasts until the next epoch
@@ -86,9 +87,9 @@ class Recording {
   };
   struct HostState {
     bool up = false;
-    bool needs_repair = false;     // it is frozen, or a server that is down or stopping; see Facts::repaired
+    bool needs_repair = false;  // it is frozen, or a server that is down or stopping; see Facts::repaired
     ProcessFact::Phase phase = ProcessFact::Phase::down;
-    std::uint16_t generation = 0;  // Host::generation: identifies the host's process
+    std::uint16_t generation = 0;                        // Host::generation: identifies the host's process
     std::optional<std::uint16_t> rejected_generation{};  // the last process whose registration was rejected
     std::size_t driver = 0;                              // in World::producers or World::consumers
     ProducerFacts* producer = nullptr;

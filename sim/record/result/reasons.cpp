@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/record/result/steps/record_history.hpp"
+#include "sim/record/result/steps/short_history.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -156,7 +157,7 @@ std::vector<Message> finding_reasons(const Finding& finding) {
 }
 
 std::vector<Message> short_causes(const Finding& finding) {
-  if (!is_time(finding.kind) && finding.kind != SymptomKind::lag) return record_history(finding);
+  if (!is_time(finding.kind) && finding.kind != SymptomKind::lag) return short_history(finding);
   std::vector<Message> sentences;
   for (const FindingStep& cause : finding.causes) sentences.push_back(cause.clause);
   return sentences;

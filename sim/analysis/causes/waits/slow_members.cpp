@@ -1,4 +1,4 @@
-// Adds the arithmetic of a slow member to its findings: its capacity, its inflow and the time of a full poll.
+// Adds the arithmetic of a slow member to its findings: its capacity, its inflow and the time of its poll.
 #include <algorithm>
 #include <map>
 
@@ -14,8 +14,8 @@ struct Load {
   Instant at{};
   std::size_t points_left = 0;  // after this one, in the run
   std::int64_t partitions = 0, log_end = 0;
-  std::uint64_t assignment = 0;  // a hash of the partitions
-  Duration per_record{};         // the mean time for a record
+  std::uint64_t assignment = 0;          // a hash of the partitions
+  Duration per_record{};                 // the mean time for a record
   std::vector<std::int64_t> log_ends{};  // of each partition
 
   bool continues(const Load& earlier) const {
@@ -60,7 +60,7 @@ class SlowMembers {
 
   void explain(Finding& finding) {
     const bool has_rates = (is_time(finding.kind) || finding.kind == SymptomKind::lag) && cite_capacity(finding);
-    cite_full_poll(finding.explanation, has_rates);
+    cite_slow_poll(finding.explanation, has_rates);
   }
 
  private:
@@ -207,32 +207,35 @@ class SlowMembers {
     return true;
   }
 
-  // The time for a record with which the member exceeded its poll interval, or zero.
-  Duration time_at_removal(const FindingStep& removal) const {
-    if (removal.decision != Decision::poll_interval_exceeded || removal.hosts.size() != 1) return {};
+  // The decision of a step, if one member has exceeded its poll interval while it processed records.
+  const DecisionFact* slow_poll(const FindingStep& removal) const {
+    if (removal.decision != Decision::poll_interval_exceeded || removal.hosts.size() != 1) return nullptr;
     for (const std::size_t id : analyzer_.decisions_about(removal.hosts.front()))
       if (const DecisionFact& fact = analyzer_.facts.decisions[id];
           fact.stamp == removal.stamp && fact.activity && fact.activity->kind == WaitKind::processing)
-        return Duration{fact.activity->limit};
-    return {};
+        return fact.activity->limit > 0 ? &fact : nullptr;
+    return nullptr;
   }
 
-  void cite_full_poll(Explanation& explanation, bool has_rates) const {
+  // A smaller poll cannot help if one record exceeds the interval.
+  void cite_slow_poll(Explanation& explanation, bool has_rates) const {
     for (auto step = explanation.steps.begin(); step != explanation.steps.end(); ++step) {
-      const Duration per_record = time_at_removal(*step);
-      if (per_record == Duration{}) continue;
-      const MemberSpec& member = spec_of(step->hosts.front());
-      const std::int64_t records = member.config.max_poll_records;
-      if (!has_plain_work(member) || member.workers.threads > 0 || records < 2 ||
-          records > Duration::max() / per_record || per_record * records <= member.config.max_poll_interval)
+      const DecisionFact* removal = slow_poll(*step);
+      if (removal == nullptr) continue;
+      const HostIndex host = step->hosts.front();
+      const Duration per_record{removal->activity->limit}, limit{removal->decided.limit};
+      const std::int64_t records = per_record > limit ? 1 : removal->decided.observed;
+      if (!has_plain_work(spec_of(host)) || spec_of(host).workers.threads > 0 ||
+          records > Duration::max() / per_record || per_record * records <= limit)
         continue;
-      Message clause{"reason.full-poll",
-                     {{"member", analyzer_.index.name(step->hosts.front())},
+      Message clause{records == 1 ? "reason.long-record" : "reason.full-poll",
+                     {{"member", analyzer_.index.name(host)},
                       {"records", records},
                       {"time", per_record * records},
-                      {"limit", member.config.max_poll_interval}}};
+                      {"limit", limit}}};
       if (!has_rates || per_record != stated_time_) clause.set({"each", per_record});
-      explanation.steps.emplace(has_rates ? explanation.steps.end() : std::next(step), std::move(clause));
+      explanation.steps.insert(has_rates ? explanation.steps.end() : std::next(step),
+                               {StepKind::fact, std::move(clause), {}, {host}});
       return;
     }
   }

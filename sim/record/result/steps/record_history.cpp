@@ -29,20 +29,6 @@ Message reworded_for_history(const Message& clause) {
   return clause.reworded("history", policy == nullptr ? "" : policy->names.front());
 }
 
-Message history_wording(const Message& clause) {
-  Message reworded = reworded_for_history(clause);
-  if (!reworded) reworded = clause;
-  return reworded;
-}
-
-bool removes_member(Decision decision) {
-  using enum Decision;
-  return decision == member_left || decision == member_session_expired || decision == member_rejoin_timed_out ||
-         decision == member_join_timed_out || decision == member_sync_timed_out || decision == member_replaced ||
-         decision == member_rejected || decision == member_revocation_timed_out || decision == member_fenced ||
-         decision == poll_interval_exceeded || decision == client_session_expired;
-}
-
 class RecordHistory {
  public:
   explicit RecordHistory(const Finding& finding) : finding_{finding}, explanation_{finding.explanation} {}
@@ -107,7 +93,7 @@ class RecordHistory {
     if ((step.is(not_flushed) || step.is(never_appended)) && has_told(step.kind)) return;
     if (step.is(appended) && explanation_.find(former_leader) != nullptr) return;
     if (step.is(resumed) && was_removed_) history_.emplace_back("history.lost-partitions");
-    was_removed_ = was_removed_ || removes_member(step.decision);
+    was_removed_ = was_removed_ || ends_membership(step.decision);
     if (step.is(activity))
       history_.push_back(step.clause.find("activity")->messages.front());
     else if (step.is(not_replicated) && has_told(not_replicated))
@@ -125,6 +111,25 @@ class RecordHistory {
 };
 
 }  // namespace
+
+Message history_wording(const Message& clause) {
+  Message reworded = reworded_for_history(clause);
+  if (!reworded) reworded = clause;
+  return reworded;
+}
+
+bool ends_membership(Decision decision) {
+  using enum Decision;
+  return decision == member_left || decision == member_session_expired || decision == member_rejoin_timed_out ||
+         decision == member_join_timed_out || decision == member_sync_timed_out || decision == member_replaced ||
+         decision == member_rejected || decision == member_revocation_timed_out || decision == member_fenced ||
+         decision == poll_interval_exceeded || decision == client_session_expired;
+}
+
+bool follows_silence(Decision decision) {
+  return decision == Decision::member_session_expired || decision == Decision::client_session_expired ||
+         decision == Decision::poll_interval_exceeded || decision == Decision::member_rejoin_timed_out;
+}
 
 std::vector<Message> record_history(const Finding& finding) { return RecordHistory{finding}.sentences(); }
 

@@ -11,4 +11,12 @@ namespace kafkasim::sim {
 /// sentences omit the values that differ between partitions, so equal histories have equal messages.
 std::vector<Message> record_history(const Finding& finding);
 
+/// The wording of a clause in a history.
+Message history_wording(const Message& clause);
+
+/// Whether a member loses its partitions with this decision.
+bool ends_membership(Decision decision);
+/// Whether the decision follows a timeout of a member.
+bool follows_silence(Decision decision);
+
 }  // namespace kafkasim::sim

@@ -114,6 +114,8 @@ TEST_CASE("every template is used", "[text]") {
     for (const std::string& id : Ids{used}) used.insert(variant_id(id, variant));
   for (const std::string_view variant : {kLibrdkafkaVariant, kConsumerProtocolVariant, kShareVariant, kBusyVariant})
     for (const std::string& id : Ids{used}) used.insert(variant_id(id, variant));
+  for (const std::string& id : Ids{used})  // the wordings of a step in short_history()
+    for (const char* context : {"short.", "verb.", "aside.", "minor."}) used.insert(context + id);
   for (const std::string& id : Ids{used}) used.insert("now." + id);  // the present tense, for the steps of a report
   CHECK(lacking_in(used, catalogue_ids()) == "");
 }
