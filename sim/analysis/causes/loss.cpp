@@ -334,6 +334,7 @@ class LossAnalysis {
     std::vector<HostIndex> unflushed;
     for (const LogLoss* copy : batch_.copies)
       if (copy->kind == LogLoss::Kind::power_lost && !was_ineligible(*copy)) unflushed.push_back(copy->broker);
+    std::sort(unflushed.begin(), unflushed.end());
     if (!unflushed.empty())
       Analyzer::cite(explanation_, {StepKind::not_flushed,
                                     {"loss.not-flushed", {{"brokers", analyzer_.index.names(unflushed)}}},

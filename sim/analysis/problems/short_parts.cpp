@@ -11,7 +11,8 @@
 namespace kafkasim::sim {
 namespace {
 
-// Histories merge if they differ at most in the machines that have one role.
+// Histories merge if they differ at most in the machines that have one role. A sentence with a time is about one
+// machine.
 bool merge_sentences(std::vector<Message>& known, const std::vector<Message>& added) {
   if (known.size() != added.size()) return false;
   for (const char* role : {"host", "subject", "member", "broker", "leader"}) {
@@ -19,7 +20,8 @@ bool merge_sentences(std::vector<Message>& known, const std::vector<Message>& ad
     bool is_same = true;
     for (std::size_t i = 0; is_same && i < known.size(); ++i)
       is_same = known[i].full_key() == added[i].full_key() ||
-                (Message{known[i]}.set({role, "-"}).full_key() == Message{added[i]}.set({role, "-"}).full_key() &&
+                (known[i].find("at") == nullptr && known[i].find("from") == nullptr &&
+                 Message{known[i]}.set({role, "-"}).full_key() == Message{added[i]}.set({role, "-"}).full_key() &&
                  merged[i].absorb(added[i]));
     if (!is_same) continue;
     known = std::move(merged);
@@ -36,6 +38,17 @@ void add_short_part(Problem& problem, std::int64_t amount, const std::vector<Mes
       return;
     }
   problem.short_parts.push_back({amount, {}, sentences});
+}
+
+// A small part needs no line for a second sentence if its other one is all that a larger part says.
+void fold_longer_parts(std::vector<ProblemPart>& parts) {
+  for (ProblemPart& large : parts)
+    for (ProblemPart& small : parts)
+      for (const Message& sentence : small.reasons)
+        if (small.reasons.size() == 2 && small.amount > 0 && small.amount < large.amount &&
+            merge_sentences(large.reasons, {sentence}))
+          large.amount += std::exchange(small.amount, 0);
+  std::erase_if(parts, [](const ProblemPart& part) { return part.amount == 0; });
 }
 
 // The exceptions of all failed sends, and whether one of them has stopped the application.
@@ -73,6 +86,7 @@ void shorten_problem(const Result& result, Problem& problem) {
       left -= amount;
     }
   }
+  fold_longer_parts(problem.short_parts);
   stable_order(problem.short_parts, [](const ProblemPart& a, const ProblemPart& b) { return a.amount > b.amount; });
   if (problem.figure == Figure::indeterminate)
     if (const Message stored = indeterminate_in_log(result, problem))

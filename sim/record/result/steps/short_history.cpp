@@ -62,6 +62,11 @@ class ShortHistory {
     // A step takes the others that it can tell, before they get their own sentences.
     std::vector<std::vector<Sentence>> by_step;
     for (const FindingStep& step : explanation_.steps) by_step.push_back(sentences_of(step));
+    // A retry has no time of its own, and it follows the append that got no response.
+    const FindingStep *const first = explanation_.steps.data(), *const retry = explanation_.find(StepKind::retried);
+    if (const FindingStep* append = explanation_.find(StepKind::unanswered_append);
+        retry != nullptr && append != nullptr && retry < append)
+      by_step[static_cast<std::size_t>(retry - first)].swap(by_step[static_cast<std::size_t>(append - first)]);
     for (std::size_t i = 0; i < by_step.size(); ++i) {
       const FindingStep& step = explanation_.steps[i];
       if (step.is_fault() && !told_[i]) add_faults(step);
