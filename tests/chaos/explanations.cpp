@@ -8,7 +8,7 @@
 #include "sim/analysis/claims/checker.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
-#include "sim/commands/why/answer.hpp"
+#include "sim/commands/why/answer_text.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -141,7 +141,8 @@ class Properties {
       const sim::MessageArgument* fault = sentence.find("fault");
       const sim::Message& event = fault != nullptr ? fault->messages.front() : sentence;
       const sim::MessageArgument* at = event.find("at");
-      if (at == nullptr || event.id().find("former-leader") != std::string_view::npos) continue;  // that is the election's
+      if (at == nullptr || event.id().find("former-leader") != std::string_view::npos)
+        continue;  // that is the election's
       require("history-order", Duration{latest - at->number} < 50ms, sentence.text() + " in " + described(finding));
       latest = std::max(latest, at->number);
     }

@@ -10,6 +10,8 @@ import pytest
 HERE = pathlib.Path(__file__).resolve().parent
 WITH_FIX, WITHOUT_FIX = HERE / "cases/default-error-handler-no-fix.yaml", HERE / "cases/already-deduplicated.yaml"
 LONGER_WAIT = HERE / "cases/longer-poll-interval-lengthens-the-wait.yaml"
+FOLLOWER, WORKERS = HERE / "cases/follower-crashes.yaml", HERE / "cases/workers-share-one-key.yaml"
+TWO_FAULTS = HERE / "cases/two-faults-before-a-loss.yaml"
 WRAPPER = """#!{python}
 import json, os, subprocess, sys
 command = ["kafkasim", *sys.argv[1:]]
@@ -17,6 +19,13 @@ if command[1] != "why":
     os.execvp(command[0], command)
 answer = json.loads(subprocess.check_output(command))
 change = max(answer["changes"], key=lambda change: "backoff" in change["set"])
+def with_set(word):
+    return next(change for change in answer["changes"] if word in change["set"])
+def add_fix(setting):
+    show = "show=" + json.dumps([answer["metric"]])
+    result = json.loads(subprocess.check_output(["kafkasim", "run", command[2], "--json", "--set", setting, "--set", show]))
+    left = result["shown_values"][answer["metric"]]["value"]
+    answer["changes"].append(dict(set=setting, outcome="saves", left=left, further_seeds=0, saved=0))
 {fault}
 print(json.dumps(answer))
 """
@@ -36,6 +45,17 @@ FAULTS = [
     (WITHOUT_FIX, "answer['changes'] = []", {"fix"}),
     (LONGER_WAIT, "", set()),
     (LONGER_WAIT, "next(c for c in answer['changes'] if c['left'] == 0)['outcome'] = 'sometimes'", {"wait", "fix"}),
+    (WORKERS, "", set()),
+    (WORKERS, "with_set('workers')['outcome'] = 'sometimes'", {"processed"}),
+    (FOLLOWER, "", set()),
+    (FOLLOWER, "add_fix('topics.t.assignment=[[1, 2]]')", {"target"}),
+    (FOLLOWER, "with_set('broker.session')['saved'] -= 1", {"seeds"}),
+    (FOLLOWER, "answer['reruns'][0]['message']['args']['left']['args']['time'] *= 2", {"without"}),
+    (FOLLOWER, "answer['headline']['args']['time'] /= 2", {"harm"}),
+    (TWO_FAULTS, "", set()),
+    (TWO_FAULTS, "answer['reruns'][0]['message']['args']['entries'].pop()", {"faults"}),
+    (TWO_FAULTS, "answer['headline']['args']['count'] -= 1", {"harm"}),
+    (TWO_FAULTS, "with_set('acks')['costs'][0]['message']['args']['figure']['args']['to'] += 1", {"figure"}),
 ]
 
 

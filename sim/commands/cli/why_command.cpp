@@ -19,7 +19,7 @@
 #include "sim/commands/whatif/rerun_metric.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
-#include "sim/commands/why/answer.hpp"
+#include "sim/commands/why/answer_text.hpp"
 #include "sim/commands/why/keyless_order.hpp"
 #include "sim/commands/why/remedy_search.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -56,6 +56,31 @@ Message awaited_sends(const Scenario& scenario, const Result& result, const std:
   return {};
 }
 
+// Whether another variant has the client, but not the symptom.
+bool is_spared_variant(const Result& variant, const Symptom& symptom) {
+  if (symptom.number > 0) return false;
+  if (symptom.expectation) {
+    const ExpectationResult* const expected = expectation_of(variant, symptom);
+    return expected != nullptr && expected->holds;
+  }
+  if (symptom.figure != Figure::none) {
+    const std::optional<FigureValue> value = highest_value(variant, symptom.figure, symptom.client);
+    return value && value->amount == 0;
+  }
+  const std::vector<std::string> clients = clients_of(variant);
+  return std::find(clients.begin(), clients.end(), symptom.client) != clients.end() &&
+         amount(variant, symptom.kind, symptom.client) == 0 &&
+         select(variant, {symptom.kind, symptom.client}).finding == nullptr;
+}
+
+// Such as "ten-seconds (transaction.timeout.ms=10000)".
+std::string described_variant(const Result& result) {
+  std::string text = result.variant;
+  for (const Trait& trait : result.traits)
+    if (trait.of == result.variant && !trait.text.empty()) text += " (" + trait.text + ")";
+  return text;
+}
+
 // Runs the variants, chooses the variant and the symptom to explain, and assembles the answer.
 class WhyCommand {
  public:
@@ -90,14 +115,14 @@ class WhyCommand {
     return found;
   }
 
-  /// Completes the answer with the reruns, and prints its text. The explanation is printed before the reruns start.
+  /// Completes the answer with the reruns, and prints each part of its text when it has it.
   void finish(Answer& answer) {
-    const auto columns = static_cast<std::size_t>(terminal_.columns);
-    answer.cause_is_open = explained_ != nullptr && answer.finding.explanation.cause == Cause::unknown;
-    if (!options_.json) terminal_.out << explanation_text(answer, columns) << std::flush;
-    if (explained_ != nullptr) add_reruns(*explained_, answer);
+    AnswerText text{answer, static_cast<std::size_t>(terminal_.columns), options_.all_changes};
+    const ProgressLine line{progress_};
+    print(text.harm());
+    if (explained_ == nullptr || !add_reruns(*explained_, answer, text)) print(text.evidence());
     stop_if_interrupted();
-    if (!options_.json) terminal_.out << reruns_text(answer, columns, options_.all_changes);
+    print(text.end());
   }
 
   /// What the runs of a focused result leave out. It is empty for whole runs.
@@ -169,6 +194,12 @@ class WhyCommand {
   }
 
  private:
+  void print(const std::string& text) {
+    if (options_.json || text.empty() || interrupted()) return;
+    progress_.clear();
+    terminal_.out << text << std::flush;
+  }
+
   // These two names also stand for the other problems of their kind.
   bool is_released_word(Figure figure) const {
     return (figure == Figure::redelivered || figure == Figure::missed) && options_.subject == id_of(figure);
@@ -281,19 +312,24 @@ class WhyCommand {
     return finding != nullptr && select(result, *symptom_in(asked, result)).finding == finding;
   }
 
-  // Tells how to ask about a further problem. The note has the reasons of its largest part if no subject selects it,
-  // or if it is more serious than the explained symptom.
-  Message note_on(const Result& result, const Problem& problem, const Symptom& explained) {
+  // The note tells how to ask about a further problem. It has the causes of the largest part if no subject selects the
+  // problem, or if it is more serious than the explained symptom.
+  OtherProblem other_problem(const Result& result, const Problem& problem, const Symptom& explained) {
     const bool has_subject = can_ask_for(result, problem);
-    Message note{has_subject ? "why.besides" : "why.besides-explained", {{"headline", problem.statement}}};
-    if (has_subject) note.set({"harm", subject_to_ask(problem)});
-    if (has_subject && severity_of(problem.kind) >= severity_of(explained.kind)) return note;
-    if (problem.parts.empty()) return note;
-    const ProblemPart& largest = problem.parts.front();
-    note.set({"reasons", reason_sentences(largest.reasons)});
-    if (problem.is_sum && largest.amount < problem.total)
-      note.set({"share", Message{"why.share", {{"share", largest.amount}, {"all", problem.total}}}});
-    return note;
+    const Selection largest = select(result, problem_symptom(result, problem));
+    OtherProblem other{problem,
+                       {has_subject ? "why.besides" : "why.besides-explained", {{"headline", problem.statement}}},
+                       largest.finding == nullptr ? Cause::unknown : largest.finding->explanation.cause,
+                       has_subject};
+    if (has_subject) other.note.set({"harm", subject_to_ask(problem)});
+    if (largest.finding == nullptr || (has_subject && severity_of(problem.kind) >= severity_of(explained.kind)))
+      return other;
+    const std::string causes = reason_sentences(short_causes(*largest.finding));
+    other.note.set({"reasons", causes});
+    if (!causes.empty() && problem.is_sum && problem.parts.front().amount < problem.total)
+      other.note.set(
+          {"share", Message{"why.share", {{"share", problem.parts.front().amount}, {"all", problem.total}}}});
+    return other;
   }
 
   Answer explain_symptom(const Result& before, const Symptom& asked) {
@@ -304,11 +340,12 @@ class WhyCommand {
       throw OutputError{say("why.no-such-wait",
                             {{"harm", sim::name(symptom.kind)}, {"number", symptom.number}, {"of", symptom.client}})};
     if (options_.subject.empty() && (!symptom.expectation || !finding.symptom))
-      for (const Problem& problem : other_problems(before, symptom)) {
-        const Finding* largest = select(before, problem_symptom(before, problem)).finding;
-        answer.other_problems.push_back({problem, note_on(before, problem, symptom),
-                                         largest == nullptr ? Cause::unknown : largest->explanation.cause});
-      }
+      for (const Problem& problem : other_problems(before, symptom))
+        answer.other_problems.push_back(other_problem(before, problem, symptom));
+    for (const Result& other : results_)
+      if (&other != &before && !symptom.expects_more && is_spared_variant(other, symptom))
+        answer.unaffected_variants.push_back(described_variant(other));
+    answer.names_record = record_.has_value();
     if (record_)
       trace_record(*record_, answer);
     else if (finding.example >= 0)
@@ -319,66 +356,40 @@ class WhyCommand {
     return answer;
   }
 
-  void add_reruns(const Result& before, Answer& answer) {
-    const ProgressLine line{progress_};
+  // Returns false if there is nothing to rerun.
+  bool add_reruns(const Result& before, Answer& answer, AnswerText& text) {
     const Symptom& symptom = answer.symptom;
     Finding& finding = answer.finding;
     // What-if runs need something to measure. They also must not prevent something that an expectation asks for.
-    if (symptom.expects_more) return;
+    if (symptom.expects_more) return false;
     const std::optional<FocusedBaseline> focused = focused_baseline(*scenario_, before, symptom);
     const Result& baseline = focused ? focused->result : before;
-    answer.symptom = focused ? focused->symptom : with_metric(*scenario_, before, symptom);
+    const Scenario& scenario = focused ? focused->scenario : *scenario_;
+    answer.symptom = focused ? focused->symptom : with_metric(scenario, before, symptom);
     if (focused) answer.left_out = focused->paused;
-    if (!symptom.expectation && symptom.metric.empty()) return;
+    if (!symptom.expectation && symptom.metric.empty()) return false;
     WhatIfPlan plan = plan_of(answer, baseline);
     if (focused)
       plan.focus = focused->scenario.focus;
     else if (before.coverage && !before.coverage->pauses.empty())
       plan.focus = before.coverage->pauses;
-    compare_variants(answer, plan);
-    if (plan.shortened) answer.shortened_to = plan.extra_seeds;
-    Remedies remedies = find_remedies(plan, baseline, symptom, focused ? focused->scenario : *scenario_, finding);
-    if (plan.focus) confirm_with_whole_runs(plan, before, symptom, remedies.remedies);
-    answer.remedies = std::move(remedies.remedies);
     answer.tree = tree_of_run(*scenario_, runs_.text, runs_.options.sets, {});
-    answer.blame = std::move(remedies.blame);
-    if (!plan.shortened && !plan.focus && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
-        !answer.blame.needed.empty())
+    answer.measure = measure_of(before, answer);
+    answer.blame = test_blame(plan, scenario, baseline, symptom, finding);
+    print(text.evidence());
+    // Whole runs can still correct the verdict of a focused one.
+    const RemedyListener print_changes = [&](const std::vector<Remedy>& remedies) { print(text.changes(remedies)); };
+    answer.remedies = find_remedies(plan, baseline, symptom, scenario, finding, plan.focus ? nullptr : print_changes);
+    answer.is_shortened = budget_.has_shortened;
+    if (plan.focus) {
+      confirm_with_whole_runs(plan, before, symptom, answer.remedies);
+      print_changes(answer.remedies);
+    } else if (options_.json && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
+               !answer.blame.needed.empty()) {
       answer.fault_window =
           find_fault_window(plan, before, symptom, answer.blame.needed, std::max(finding.to, finding.stamp.at));
-  }
-
-  // An expectation has its value in the first run of each variant. A metric needs another run.
-  void compare_variants(Answer& answer, const WhatIfPlan& plan) {
-    const Symptom& symptom = answer.symptom;
-    std::vector<std::optional<std::int64_t>> values(results_.size());
-    const auto measure = [&](std::size_t i) {
-      if (results_[i].variant == answer.variant || symptom.number > 0) return;
-      if (expectation_of(results_[i], symptom) != nullptr) return void(values[i] = 0);
-      if (!has_metric(*runs_.variants[i], symptom)) return;
-      Scenario variant = *runs_.variants[i];
-      variant.focus = plan.focus;
-      if (const WhatIfRun run = run_what_if(std::move(variant), symptom); !run.unfinished) values[i] = run.remaining;
-    };
-    run_ordered(results_.size(), jobs(), {measure, [](std::size_t) { return true; }, go_on()});
-    for (std::size_t i = 0; i < results_.size(); ++i)
-      if (values[i]) add_variant(results_[i], *values[i], answer);
-  }
-
-  // Names a variant that has none or little of the symptom, like "ten-seconds (transaction.timeout.ms=10000)".
-  static void add_variant(const Result& other, std::int64_t value, Answer& answer) {
-    const Symptom& symptom = answer.symptom;
-    const ExpectationResult* const expected = expectation_of(other, symptom);
-    if (expected != nullptr ? !expected->holds : !is_reduced_enough(symptom, symptom.baseline, value)) return;
-    std::string text = other.variant;
-    for (const Trait& trait : other.traits)
-      if (trait.of == other.variant && !trait.text.empty()) text += " (" + trait.text + ")";
-    if (expected != nullptr || value == 0)
-      answer.unaffected_variants.push_back(std::move(text));
-    else
-      answer.milder_variants.push_back(
-          {"why.milder-variant",
-           {{"variant", text}, {"metric", symptom.metric}, {"left", amount_message(symptom.kind, value)}}});
+    }
+    return true;
   }
 
   WhatIfPlan plan_of(const Answer& answer, const Result& before) {
@@ -389,12 +400,12 @@ class WhyCommand {
                     .jobs = jobs(),
                     .go_on = go_on(),
                     .extra_seed_range = options_.seed_range};
-    std::uint64_t records = 0;  // large batches take few events, but each record takes time
-    for (const auto& [producer, figures] : before.records) records += static_cast<std::uint64_t>(figures["acked"]);
-    if (options_.seeds)
-      plan.extra_seeds = *options_.seeds;
-    else if (!options_.json)  // scripts rely on all fields
-      shorten_search(plan, std::max(before.events, 2 * records));
+    if (options_.seeds) plan.extra_seeds = *options_.seeds;
+    if (options_.seeds || options_.json) return plan;  // scripts rely on all fields
+    // A run with a story takes about twice as long as a rerun. The metric and the record have taken one run each.
+    std::int64_t done = (answer.record.empty() ? 1 : 2) * work_of(before);
+    for (const Result& variant : results_) done += 2 * work_of(variant);
+    limit_search(plan, budget_, done, before);
     return plan;
   }
 
@@ -428,6 +439,7 @@ class WhyCommand {
       if (!was_lost(*record)) continue;
       record_ = record;
       Answer answer = explain_symptom(results_[i], {SymptomKind::lost, record->producer});
+      answer.harm = answer.headline;
       answer.headline = {"why.record-lost", {{"record", record->text()}}};
       return answer;
     }
@@ -438,6 +450,7 @@ class WhyCommand {
     trace_record(*record_, answer);
     if (answer.record_events.empty()) throw OutputError{say("why.no-such-record", {{"record", record_->text()}})};
     answer.symptom.client = record_->producer;
+    answer.names_record = true;
     answer.headline = {"why.record-history", {{"record", record_->text()}}};
     return answer;
   }
@@ -473,6 +486,7 @@ class WhyCommand {
   std::optional<RecordName> record_;  // set if the subject is a record
   const Terminal& terminal_;
   Progress progress_;
+  SearchBudget budget_;
   const Result* explained_ = nullptr;  // the run whose symptom the answer explains
 };
 

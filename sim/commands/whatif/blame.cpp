@@ -49,13 +49,14 @@ void find_masking_entries(const Finding& finding, const std::vector<std::size_t>
     if (!with_it.remaining || !without_it.remaining) {
       effect.kind = EntryEffect::Kind::unknown;
     } else if (*without_it.remaining < *with_it.remaining && metric_moves(*with_it.remaining, *without_it.remaining)) {
-      effect = {EntryEffect::Kind::moves_masked, effect.entry, others, without_it};
+      effect = {EntryEffect::Kind::moves_masked, effect.entry, others, without_it, effect.alone};
       return;
     }
   }
 }
 
-// Turns the effects into sentences, and names the entries that matter.
+// Turns the effects into sentences, and names the entries that matter. Each fault gets a sentence if any entry does,
+// because one fault alone would be read as the only cause.
 class BlameReport {
  public:
   BlameReport(const Scenario& scenario, const Symptom& symptom, const Finding& finding)
@@ -63,12 +64,13 @@ class BlameReport {
 
   Blame of(const std::vector<EntryEffect>& effects) {
     for (const EntryEffect& effect : effects) add(effect);
-    const std::size_t count = sufficient_.size();
-    std::sort(sufficient_.begin(), sufficient_.end());
-    sufficient_.erase(std::unique(sufficient_.begin(), sufficient_.end()), sufficient_.end());
-    if (count > 0)
+    if (!sufficient_.empty())
       blame_.statements.insert(blame_.statements.begin(),
-                               Message{count == 1 ? "why.needs" : "why.needs-each", {{"entries", sufficient_}}});
+                               about(sufficient_.size() == 1 ? "why.needs" : "why.needs-each", sufficient_));
+    if (lacks_a_fault_) return {std::move(blame_.needed), {}};
+    if (blame_.statements.empty() && joint_.empty()) return std::move(blame_);
+    for (const Message& statement : other_faults_) blame_.statements.push_back(statement);
+    for (const Message& statement : joint_) blame_.statements.push_back(statement);
     return std::move(blame_);
   }
 
@@ -79,34 +81,47 @@ class BlameReport {
     return names;
   }
 
+  Message about(std::string_view id, const EntrySet& entries) const {
+    std::vector<std::string> names;
+    for (const std::size_t entry : entries) names.push_back(entry_name(scenario_, scenario_.timeline[entry]));
+    return {id, {{"entries", texts(entries)}, {"names", names}}};
+  }
+
+  // The answer states a failed expectation with its own value, so the reruns do too.
+  Message value_without(std::string_view id, const EntrySet& entries, const EntryTrial& trial) const {
+    const Message left = amount_message(symptom_.kind, *trial.remaining);
+    return about(id, entries)
+        .set({"metric", symptom_.metric})
+        .set({"before", amount_message(symptom_.kind, baseline_)})
+        .set({"left", left})
+        .set({"value", trial.expectation_value.empty() ? left.text() : trial.expectation_value});
+  }
+
   void add(const EntryEffect& effect) {
     const bool blamed = finding_.entries.contains(effect.entry);
-    const EntryTrial& trial = effect.trial;
-    if (effect.kind == EntryEffect::Kind::unknown || (!blamed && trial.has_side_effects)) return;
-    EntrySet entries = effect.others;
-    entries.insert(effect.entry);
-    const std::vector<std::string> names = texts(entries);
-    const auto falls = [&](std::string_view id) {
-      return Message{id,
-                     {{"entries", names},
-                      {"metric", symptom_.metric},
-                      {"before", amount_message(symptom_.kind, baseline_)},
-                      {"left", amount_message(symptom_.kind, *trial.remaining)}}};
-    };
-    if (effect.kind == EntryEffect::Kind::moves_masked) {
-      if (*trial.remaining < baseline_ && reported_.insert(entries).second)
-        blame_.statements.push_back(falls("why.together").set({"entry", texts({effect.entry})}));
-      return;
+    const bool is_fault = scenario_.timeline[effect.entry].verb().fault;
+    const EntryTrial& trial = effect.alone;
+    if (!trial.remaining) lacks_a_fault_ = lacks_a_fault_ || blamed || is_fault;
+    if (!trial.remaining || (!blamed && !is_fault && trial.has_side_effects)) return;
+    const EntrySet alone{effect.entry};
+    if (effect.kind == EntryEffect::Kind::moves_masked && *effect.trial.remaining < baseline_) {
+      EntrySet entries = effect.others;
+      entries.insert(effect.entry);
+      if (reported_.insert(entries).second)
+        joint_.push_back(value_without("why.together", entries, effect.trial).set({"entry", texts(alone)}));
     }
-    if (trial.removes_symptom && !trial.has_side_effects) blame_.needed.push_back(names.front());
+    if (trial.removes_symptom && !trial.has_side_effects) blame_.needed.push_back(texts(alone).front());
     // Any change of a run moves a count a little, so an entry that is not blamed must do more.
     const std::int64_t notable = is_time(symptom_.kind) ? baseline_ / 5 : baseline_ / 2;
+    const bool has_value = !symptom_.metric.empty() || !trial.expectation_value.empty();
     if (symptom_.expectation ? trial.removes_symptom : *trial.remaining == 0 && !is_time(symptom_.kind))
-      sufficient_.push_back(names.front());
+      sufficient_.insert(effect.entry);
     else if (effect.kind == EntryEffect::Kind::moves && baseline_ - *trial.remaining > (blamed ? 0 : notable))
-      blame_.statements.push_back(falls("why.falls"));
+      blame_.statements.push_back(value_without("why.falls", alone, trial));
     else if (effect.kind == EntryEffect::Kind::none && blamed && !symptom_.metric.empty())
-      blame_.statements.push_back(falls("why.no-effect"));
+      blame_.statements.push_back(value_without("why.no-effect", alone, trial));
+    else if ((blamed || is_fault) && has_value)
+      other_faults_.push_back(value_without("why.without", alone, trial));
   }
 
   const Scenario& scenario_;
@@ -114,8 +129,10 @@ class BlameReport {
   const Finding& finding_;
   std::int64_t baseline_;
   Blame blame_;
-  std::vector<std::string> sufficient_;  // the entries without which nothing remains
+  EntrySet sufficient_;  // the entries without which nothing remains
+  std::vector<Message> other_faults_, joint_;
   std::set<EntrySet> reported_;
+  bool lacks_a_fault_ = false;  // the rerun without one of them did not finish
 };
 
 }  // namespace
@@ -129,7 +146,8 @@ std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t base
   std::vector<EntryEffect> effects;
   for (const EntrySet& single : singles) {
     const std::size_t entry = *single.begin();
-    EntryEffect& effect = effects.emplace_back(EntryEffect{.entry = entry, .trial = trials.at({entry})});
+    EntryEffect& effect =
+        effects.emplace_back(EntryEffect{.entry = entry, .trial = trials.at({entry}), .alone = trials.at({entry})});
     if (!effect.trial.remaining) continue;
     const bool moves = effect.trial.removes_symptom || metric_moves(baseline, *effect.trial.remaining);
     effect.kind = moves ? EntryEffect::Kind::moves : EntryEffect::Kind::none;

@@ -23,6 +23,7 @@ struct EntryEffect {
   std::size_t entry = 0;
   EntrySet others{};
   EntryTrial trial{};  // without the entry and `others`
+  EntryTrial alone{};  // without the entry
 };
 
 /// Runs a scenario without each of these sets of entries.
@@ -35,8 +36,8 @@ std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t base
 
 /// The outcome of all reruns that test a finding.
 struct Blame {
-  std::vector<std::string> needed;         // the entries without which the symptom counts as removed
-  std::vector<Message> statements;         // what the reruns show, as sentences
+  std::vector<std::string> needed;  // the entries without which the symptom counts as removed
+  std::vector<Message> statements;  // what the reruns show, as sentences
 };
 
 Blame test_blame(const WhatIfPlan& plan, const Scenario& scenario, const Result& before, const Symptom& symptom,

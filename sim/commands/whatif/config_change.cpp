@@ -116,11 +116,8 @@ class Placeholders {
     if (throttled_move_ != nullptr) throttled_move_name_ = path_name(scenario, *throttled_move_);
     if (const auto schemas = scenario.registry.topics.find(topic); schemas != scenario.registry.topics.end())
       last_schema_ = std::to_string(schemas->second.size() + 1);
-    first_broker_ = scenario.cluster.first_broker;
-    last_broker_ = scenario.cluster.last_broker();
     stalls_ = scenario.cluster.disk.stalls.has_value();
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
-    deciding_broker_ = finding.deciding_broker.value();
     consumer_protocol_ = finding.variant == kConsumerProtocolVariant;
     slow_record_ = finding.explanation.find(StepKind::slow_work) != nullptr;
   }
@@ -141,8 +138,7 @@ class Placeholders {
     if (placeholder == "fit") return slow_record_ ? "" : records_per_poll();
     if (placeholder == "calm") return stalls_ ? "p99.99 1ms" : "";
     if (placeholder == "10c") return capacity_ == 0 ? "" : std::to_string(capacity_ * 10) + "B";
-    if (placeholder == "without") return assignment(true);
-    if (placeholder == "more") return assignment(false);
+    if (placeholder == "more") return assignment();
     // At most one of these has the placeholder.
     return producer_value(placeholder) + group_value(placeholder) + topic_value(placeholder) +
            control_value(placeholder) + throttle_value(placeholder) + release_value(placeholder);
@@ -304,18 +300,10 @@ class Placeholders {
     return work == 0 ? "" : quarter_of(work);
   }
 
-  // The topic's explicit replica assignment, either without the deciding broker or filled up to three replicas.
-  std::string assignment(bool remove_deciding_broker) const {
+  // The topic's explicit replica assignment, filled up to three replicas.
+  std::string assignment() const {
     if (topic_ == nullptr || topic_->assignment.empty()) return "";
-    std::vector<std::vector<int>> replica_lists = topic_->assignment;
-    for (std::vector<int>& replicas : replica_lists) {
-      if (remove_deciding_broker)
-        replicas.erase(std::remove(replicas.begin(), replicas.end(), deciding_broker_), replicas.end());
-      for (int id = first_broker_; !remove_deciding_broker && id <= last_broker_ && replicas.size() < 3; ++id)
-        if (std::find(replicas.begin(), replicas.end(), id) == replicas.end()) replicas.push_back(id);
-      if (replicas.empty()) return "";
-    }
-    return assignment_text(replica_lists);
+    return assignment_text(filled_assignment(*topic_, 3, *cluster_, cluster_->last_broker()));
   }
 
   const ClusterSpec* cluster_;
@@ -338,7 +326,6 @@ class Placeholders {
   bool slow_record_ = false;        // the finding blames a slow record, not the usual processing time
   bool stalls_ = false;             // whether disks stall at random
   std::int64_t capacity_ = 0;       // of a log directory, in bytes
-  int first_broker_ = 1, last_broker_ = 0, deciding_broker_ = -1;
 };
 
 // Replaces the placeholders in a row's text. Returns "" if one of them has no value.
@@ -455,9 +442,14 @@ std::optional<ConfigChange> change_of(const FixRow& row, const Finding& finding,
 }
 
 std::vector<ConfigChange> candidate_changes(const Finding& finding, const Symptom& symptom, const Scenario& scenario) {
+  return applicable_changes(rows_for(symptom.kind, finding.explanation.cause), finding, symptom, scenario);
+}
+
+std::vector<ConfigChange> applicable_changes(const std::vector<FixRow>& rows, const Finding& finding,
+                                             const Symptom& symptom, const Scenario& scenario) {
   const Placeholders placeholders{finding, symptom, scenario};
   std::vector<ConfigChange> changes;
-  for (const FixRow& row : rows_for(symptom.kind, finding.explanation.cause)) {
+  for (const FixRow& row : rows) {
     if (row.needs_fault && finding.explanation.impairments.empty()) continue;
     std::optional<ConfigChange> change = change_with(row, placeholders, scenario);
     const auto is_same = [&](const ConfigChange& other) {

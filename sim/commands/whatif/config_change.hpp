@@ -20,11 +20,11 @@ enum class ChangePriority : std::uint8_t { first, usual, last };
 
 /// A change of one value in the scenario.
 struct ConfigChange {
-  std::string set;                // PATH=VALUE, as --set takes it
-  std::string_view tradeoff{};    // the id of the message that names the guarantee that it weakens
-  bool already_set = false;       // the scenario has this value already, so the change is reported but not run
-  bool restores_default = false;  // the change resets a setting of the scenario to Kafka's default
-  std::string prerequisite{};     // a second PATH=VALUE that allows `set` or makes it effective; usually empty
+  std::string set;                        // PATH=VALUE, as --set takes it
+  std::string_view tradeoff{};            // the id of the message that names the guarantee that it weakens
+  bool already_set = false;               // the scenario has this value already, so the change is reported but not run
+  bool restores_default = false;          // the change resets a setting of the scenario to Kafka's default
+  std::string prerequisite{};             // a second PATH=VALUE that allows `set` or makes it effective; usually empty
   std::vector<std::string_view> risks{};  // the ids of the general rules that name its risks
   ChangePriority priority = ChangePriority::usual;
   ConflictingKeys conflicts{};  // only without a prerequisite; with_needed_removals() turns them into one
@@ -33,6 +33,10 @@ struct ConfigChange {
 /// The change that one row of the fix table stands for. Returns nothing if the row does not apply.
 std::optional<ConfigChange> change_of(const FixRow& row, const Finding& finding, const Symptom& symptom,
                                       const Scenario& scenario);
+
+/// The changes of those rows that apply, each one once.
+std::vector<ConfigChange> applicable_changes(const std::vector<FixRow>& rows, const Finding& finding,
+                                             const Symptom& symptom, const Scenario& scenario);
 
 /// The changes that fit the finding's cause or the symptom, the most promising first. Only a what-if run shows whether
 /// one helps.

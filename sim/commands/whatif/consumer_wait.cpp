@@ -7,12 +7,33 @@
 namespace kafkasim::sim {
 namespace {
 
-Duration longest_wait_of(const Result& result, const std::string& group) {
+// The two figures of which a GroupWait is the longer one.
+struct WaitFigures {
+  FigureValue record, gap;
+
+  const FigureValue& longer() const { return gap.amount > record.amount ? gap : record; }
+};
+
+WaitFigures wait_figures(const Result& result, const std::string& group) {
+  WaitFigures figures{{Figure::max_time_to_processed, ClientRole::group, group},
+                      {Figure::delivery_gap, ClientRole::group, group}};
   const DeliveryFigures* delivery = find_figures(result.delivery, group);
   const StartUpFigures* later = find_figures(result.start_ups, group);
-  if (delivery == nullptr || later == nullptr) return {};
-  const Duration gap = is_start_up_wait(result, group, delivery->waited) ? Duration{} : delivery->waited;
-  return std::max(later->latency.max, gap);
+  if (delivery == nullptr || later == nullptr) return figures;
+  if (delivery->share) figures.record.role = figures.gap.role = ClientRole::share_group;
+  if (!is_start_up_wait(result, group, delivery->waited)) figures.gap.amount = delivery->waited.count();
+  figures.record.amount = later->time_to_processed.max.count();
+  return figures;
+}
+
+// `original` is the group that consumes these records without the change.
+GroupWait group_wait(const Result& before, const std::string& original, const Result& after, const std::string& group) {
+  const WaitFigures from = wait_figures(before, original), to = wait_figures(after, group);
+  const FigureValue& figure = to.longer();
+  return {group,
+          Duration{from.longer().amount},
+          Duration{figure.amount},
+          {figure, (&figure == &to.gap ? from.gap : from.record).amount}};
 }
 
 // The longest write outage of the producers whose records did not all reach the log. No figure of a group shows that
@@ -27,7 +48,7 @@ Duration wait_for_unwritten_records(const Result& result) {
 std::optional<GroupWait> wait_grown_by(const Result& before, const Result& after, const std::string& group,
                                        int percent) {
   constexpr Duration kNoise = 250ms;
-  const GroupWait wait{group, longest_wait_of(before, group), longest_wait_of(after, group)};
+  const GroupWait wait = group_wait(before, group, after, group);
   const Duration original = std::max(wait.before, wait_for_unwritten_records(before));
   if (wait.after - original <= std::max<Duration>(kNoise, original / 100 * percent)) return std::nullopt;
   return wait;
@@ -46,10 +67,14 @@ std::optional<GroupWait> longer_wait(const Result& before, const Result& after, 
   return std::nullopt;
 }
 
-std::optional<GroupWait> remaining_wait(const Result& before, const Result& after, Duration outage) {
-  for (const auto& [group, figures] : before.delivery) {
-    const GroupWait wait{group, longest_wait_of(before, group), longest_wait_of(after, group)};
-    if (2 * wait.before >= outage && 2 * wait.after >= wait.before) return wait;
+std::optional<GroupWait> remaining_wait(const Result& before, const Result& after, const std::string& client,
+                                        Duration harm) {
+  const bool is_group = find_figures(before.delivery, client) != nullptr;
+  for (const auto& [group, figures] : after.delivery) {
+    const bool is_new = find_figures(before.delivery, group) == nullptr;
+    if (is_group && group != client && !is_new) continue;
+    const GroupWait wait = group_wait(before, is_new ? client : group, after, group);
+    if (2 * wait.before >= harm && 2 * wait.after >= wait.before) return wait;
   }
   return std::nullopt;
 }

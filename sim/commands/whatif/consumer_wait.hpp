@@ -1,18 +1,21 @@
-// The wait of a group for its records, wherever they are delayed: in the producer, in a broker or in the log.
+// The wait of a group until it has processed its records, wherever they are delayed: in the producer, in a broker, in
+// the log or in the consumer.
 #pragma once
 
 #include <optional>
 #include <string>
 
 #include "sim/record/result/result.hpp"
+#include "sim/run/figures/figure_comparison.hpp"
 
 namespace kafkasim::sim {
 
-/// The longest wait of a group after its start-up, without and with a change. It is the max latency of the first
-/// deliveries, or the longest delivery gap if that is longer, because a record may never arrive.
+/// The longest wait of a group after its start-up, without and with a change. It is the longest time from send() to the
+/// end of processing, or the longest delivery gap if that is longer, because a record may never arrive.
 struct GroupWait {
   std::string group;
   Duration before{}, after{};
+  FigureChange figure{};  // the one that gives `after`
 };
 
 /// The wait of this group, if the change makes it longer by more than a tenth and 250 ms.
@@ -22,7 +25,9 @@ std::optional<GroupWait> longer_wait_of(const Result& before, const Result& afte
 /// group counts that grows by more than a quarter.
 std::optional<GroupWait> longer_wait(const Result& before, const Result& after, const std::string& client);
 
-/// The wait of a group that was at least half as long as a producer's `outage`, and that the change does not halve.
-std::optional<GroupWait> remaining_wait(const Result& before, const Result& after, Duration outage);
+/// The wait of a group that was at least half as long as the `harm` of `client`, and that the change does not halve. If
+/// `client` is a group, only its own wait counts, and that of a group to which the change moves some of its topics.
+std::optional<GroupWait> remaining_wait(const Result& before, const Result& after, const std::string& client,
+                                        Duration harm);
 
 }  // namespace kafkasim::sim

@@ -34,6 +34,7 @@ void add_design_values(const ProducerSpec& producer, const Scenario& scenario, P
   // The default partitioner of sarama is not sticky, so it changes nothing for records without keys.
   if (values.contains("unhashed") && !producer.config.refusals_use_retries) values["not sticky"] = name;
   if (producer.key.kind == KeySpec::Kind::none) values["no key"] = name;
+  if (producer.config.compression == Codec::none) values["uncompressed"] = name;
   values["by key"] = "{ others: hash }";
   if (producer.transaction && is_tiny_transaction(producer.transaction->records)) values["tiny transactions"] = name;
   if (lacks_a_broker(producer.bootstrap, scenario)) values["p bootstrap"] = name;
@@ -44,8 +45,8 @@ Duration longest_busy_time(const GroupSpec& group, const Scenario& scenario) {
   const auto high = [](const DistributionSpec& time) { return Duration{distribution_of(time).quantile(999, 1000)}; };
   Duration longest{};
   for (const MemberSpec& member : group.members)
-    longest = std::max({longest, high(member.process), high(member.slow.process), high(member.process_poll),
-                        member.poll_every});
+    longest = std::max(
+        {longest, high(member.process), high(member.slow.process), high(member.process_poll), member.poll_every});
   for (const Entry& entry : scenario.timeline)
     if (const auto* slow = entry.get_if<verbs::Slow>()) longest = std::max(longest, high(slow->process));
   return longest;
@@ -68,6 +69,7 @@ void add_design_values(const GroupSpec& group, const Scenario& scenario, Placeho
   if (lacks_a_broker(group.bootstrap, scenario)) values["g bootstrap"] = group.name;
   if (member.process_poll.first > 0) values["batching"] = group.name;
   if (is_tiny_transaction(member.pipeline.records)) values["tiny transactions"] = member.pipeline.name;
+  if (!group.share() && member.config.session_timeout <= 10s) values["short session"] = group.name;
   values["its rack"] = member.rack;
   if (member.config.heartbeats_between_records)
     values["long session"] =
@@ -95,13 +97,78 @@ void spread_across_racks(std::vector<int>& replicas, const ClusterSpec& cluster)
         replicas[i] = broker;
 }
 
+struct TopicTraffic {
+  std::int64_t records_per_1000s = 0, bytes_per_s = 0;
+};
+
+// What the producers with a fixed rate send to the topic while they all run.
+TopicTraffic topic_traffic(const std::string& topic, const Scenario& scenario) {
+  TopicTraffic traffic;
+  for (const ProducerSpec& producer : scenario.producers) {
+    if (std::find(producer.topics.begin(), producer.topics.end(), topic) == producer.topics.end()) continue;
+    const std::int64_t records = producer.rate.per_1000s / std::ssize(producer.topics);
+    traffic.records_per_1000s += records;
+    traffic.bytes_per_s += records / 1000 * producer.value_size.first;
+  }
+  return traffic;
+}
+
+// The traffic of in-sync followers also counts against a throttle, so it must be above that for a follower to catch up.
+std::string throttle_entry(const TopicSpec& topic, std::int64_t replicas, const Scenario& scenario) {
+  constexpr std::int64_t kStep = 100'000;  // less traffic saturates no disk and no link
+  const std::int64_t share = topic_traffic(topic.name, scenario).bytes_per_s * replicas / scenario.cluster.brokers;
+  if (share < 10 * kStep || replicas < 2) return "";
+  return "{ at: 0s, alter_config: all brokers, set: { follower.replication.throttled.rate: " +
+         std::to_string(share * 3 / 2 / kStep * kStep) + " } }";
+}
+
+// The group keeps the quiet topic, so the reruns measure the wait of that topic's records. The new group has the
+// library, the members and the processing time of the old one.
+std::string own_group_for(const std::string& quiet, const GroupSpec& group, const Scenario& scenario) {
+  constexpr std::int64_t kTimesTheRecords = 10;
+  const MemberSpec& member = group.prototype;
+  std::string others;
+  std::int64_t busy = 0;
+  for (const std::string& topic : group.topics) {
+    if (topic == quiet) continue;
+    others += (others.empty() ? "" : ", ") + topic;
+    busy += topic_traffic(topic, scenario).records_per_1000s;
+  }
+  const std::int64_t own = topic_traffic(quiet, scenario).records_per_1000s;
+  if (own == 0 || busy < kTimesTheRecords * own || group.share() || member.pipeline.on() ||
+      !group.applications.empty() || member.process.kind != DistributionSpec::Kind::constant)
+    return "";
+  const std::int64_t micros = member.process.first / 1000;
+  return "{ " + group.name + ": { topics: [" + quiet + "] }, " + group.name + "-busy: { topics: [" + others + "]" +
+         (member.config.client.is_librdkafka() ? ", client: librdkafka" : "") +
+         (group.members.size() > 1 ? ", members: " + std::to_string(group.members.size()) : "") +
+         ", process: " + (micros % 1000 == 0 ? std::to_string(micros / 1000) + "ms" : std::to_string(micros) + "us") +
+         " } }";
+}
+
+void add_one_more_replica(const TopicSpec& topic, int replicas, const ClusterSpec& cluster, PlaceholderValues& values) {
+  const bool needs_broker = replicas >= cluster.brokers;
+  if (needs_broker) values["one more broker"] = std::to_string(cluster.brokers + 1);
+  const int last_broker = cluster.last_broker() + (needs_broker ? 1 : 0);
+  values["one more replica"] =
+      topic.assignment.empty()
+          ? "replication.factor=" + std::to_string(replicas + 1)
+          : "assignment=" +
+                assignment_text(filled_assignment(topic, static_cast<std::size_t>(replicas) + 1, cluster, last_broker));
+}
+
 void add_design_values(const TopicSpec& topic, const Scenario& scenario, PlaceholderValues& values) {
   constexpr int kUsualReplicas = 3;
   constexpr int kMostReplicas = 5;
-  if (scenario.cluster.brokers > kUsualReplicas && topic.replication_factor >= kUsualReplicas)
+  const int replicas =
+      topic.assignment.empty() ? topic.replication_factor : static_cast<int>(topic.assignment[0].size());
+  if (topic.assignment.empty() && replicas >= kUsualReplicas && replicas < scenario.cluster.brokers)
     values["extra replicas"] = std::to_string(std::min(scenario.cluster.brokers, kMostReplicas));
+  else if (replicas > 1)
+    add_one_more_replica(topic, replicas, scenario.cluster, values);
+  values["throttle"] = throttle_entry(topic, replicas, scenario);
   std::vector<std::vector<int>> spread = topic.assignment;
-  for (std::vector<int>& replicas : spread) spread_across_racks(replicas, scenario.cluster);
+  for (std::vector<int>& brokers : spread) spread_across_racks(brokers, scenario.cluster);
   if (spread != topic.assignment) values["across racks"] = assignment_text(spread);
   for (const Entry& entry : scenario.timeline)
     if (const auto* growth = entry.get_if<verbs::AddPartitions>();
@@ -117,7 +184,17 @@ PlaceholderValues design_values(const Scenario& scenario, const ProducerSpec* pr
   if (producer != nullptr) add_design_values(*producer, scenario, values);
   if (group != nullptr) add_design_values(*group, scenario, values);
   if (topic != nullptr) add_design_values(*topic, scenario, values);
+  if (group != nullptr && topic != nullptr) values["quiet topic"] = own_group_for(topic->name, *group, scenario);
   return values;
+}
+
+std::vector<std::vector<int>> filled_assignment(const TopicSpec& topic, std::size_t replicas,
+                                                const ClusterSpec& cluster, int last_broker) {
+  std::vector<std::vector<int>> assignment = topic.assignment;
+  for (std::vector<int>& brokers : assignment)
+    for (int id = cluster.first_broker; id <= last_broker && brokers.size() < replicas; ++id)
+      if (std::find(brokers.begin(), brokers.end(), id) == brokers.end()) brokers.push_back(id);
+  return assignment;
 }
 
 }  // namespace kafkasim::sim

@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/scenario/model/scenario.hpp"
 
@@ -27,9 +28,19 @@ using PlaceholderValues = std::map<std::string_view, std::string>;
 ///   {revocation commits}         the group, if it has workers and its rebalance listener commits
 ///   {own ids}                    the change that gives each application of a shared group its own id
 ///   {extra replicas}             a replication factor above 3, if the cluster has the brokers for it
-///   {across racks}               the topic's explicit assignment, with its replicas in as many racks as possible
-///   {final partitions}           the number of partitions after the timeline has added some
+///   {one more replica}           the topic's key and value for that, if it has two or more and no {extra replicas}
+///   {one more broker}            the number of brokers, if that replica needs another one
+///   {uncompressed}               the producer, if it does not compress
+///   {short session}              the group, if it uses the classic protocol with a session of at most 10 s
+///   {throttle}                   an entry that limits followers to 1.5 times their share of the topic's traffic
+///   {quiet topic}                the groups, with the topics other than this one in a new group, if it has little
+///   traffic {across racks}               the topic's explicit assignment, with its replicas in as many racks as
+///   possible {final partitions}           the number of partitions after the timeline has added some
 PlaceholderValues design_values(const Scenario& scenario, const ProducerSpec* producer, const GroupSpec* group,
                                 const TopicSpec* topic);
+
+/// The topic's explicit assignment, in which each partition takes brokers up to `last_broker` until it has `replicas`.
+std::vector<std::vector<int>> filled_assignment(const TopicSpec& topic, std::size_t replicas,
+                                                const ClusterSpec& cluster, int last_broker);
 
 }  // namespace kafkasim::sim

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <utility>
 
 #include "sim/commands/whatif/prefix_snapshot.hpp"
@@ -16,7 +15,6 @@ namespace {
 
 constexpr Duration kSearchRange = 20s;  // the search moves the fault by at most this much
 constexpr int kBisections = 6;
-constexpr int kSamples = 3;  // times that are sampled between the original time and each edge
 
 // The last required fault with a fixed time that precedes the symptom. Earlier faults only set up the conditions.
 std::optional<std::size_t> last_fault(const Scenario& scenario, const std::vector<std::string>& needed,
@@ -51,14 +49,11 @@ class EdgeSearch {
     return {harmful, false};
   }
 
-  // Each time needs only one run. In a narrow window, the samples are all at the fault's original time.
   bool causes_symptom(Duration at) {
-    const auto [answer, fresh] = answers_.try_emplace(at);
-    if (!fresh) return answer->second;
     const WhatIfRun run = prefix_.with_entry_at(fault_, kStart + at, symptom_);
     inconclusive_ = inconclusive_ || run.unfinished;
-    answer->second = symptom_.expectation ? !is_prevented(symptom_, 0, run) : run.remaining > symptom_.baseline / 20;
-    return answer->second;
+    return symptom_.expectation ? !is_prevented(symptom_, 0, run)
+                                : !is_reduced_enough(symptom_, symptom_.baseline, run.remaining);
   }
 
   // Whether a run exceeded its budget.
@@ -66,7 +61,6 @@ class EdgeSearch {
 
  private:
   bool inconclusive_ = false;
-  std::map<Duration, bool> answers_;
   PrefixSnapshot prefix_;
   std::size_t fault_;
   const Symptom& symptom_;
@@ -85,19 +79,15 @@ std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Resul
   const std::array<Duration, 2> bounds = {std::max(Duration{}, at - kSearchRange),
                                           std::max(at, std::min(end, at + kSearchRange))};
   std::array<std::pair<Duration, bool>, 2> edges;
-  std::array<bool, 2> always = {true, true}, inconclusive = {false, false};
+  std::array<bool, 2> inconclusive = {false, false};
   const auto find = [&](std::size_t i) {
     EdgeSearch edge{*scenario, *fault, before, symptom};
     edges[i] = edge.find(at, bounds[i]);
-    for (int k = 1; k <= kSamples && always[i]; ++k)
-      always[i] = edge.causes_symptom(at + (edges[i].first - at) * k / (kSamples + 1));
     inconclusive[i] = edge.inconclusive();
   };
   if (!run_ordered(2, plan.jobs, {find, [](std::size_t) { return true; }, plan.go_on})) return std::nullopt;
   if (inconclusive[0] || inconclusive[1] || (edges[0].first == edges[1].first && edges[0].second)) return std::nullopt;
-  return FaultWindow{entry_text(*scenario, entry), kStart + at,     kStart + edges[0].first,
-                     kStart + edges[1].first,      edges[0].second, edges[1].second,
-                     always[0] && always[1]};
+  return FaultWindow{entry_text(*scenario, entry), kStart + at, kStart + edges[0].first, kStart + edges[1].first};
 }
 
 }  // namespace kafkasim::sim

@@ -10,11 +10,9 @@
 namespace kafkasim::sim {
 
 struct FaultWindow {
-  std::string fault;                          // as entry_text() names it
-  Instant original_time{};                    // the injection time in the scenario
-  Instant from{}, to{};                       // the fault causes the symptom if it is injected in this interval
-  bool open_start = false, open_end = false;  // whether the window reaches the start or the end of the searched range
-  bool always = true;                         // whether all sampled times inside the window cause the symptom
+  std::string fault;        // as entry_text() names it
+  Instant original_time{};  // the injection time in the scenario
+  Instant from{}, to{};     // the fault causes the symptom if it is injected in this interval
 };
 
 /// The window of the last fault with a fixed time that the symptom depends on. Returns nothing if there is no such

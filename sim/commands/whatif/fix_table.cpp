@@ -7,16 +7,22 @@
 namespace kafkasim::sim {
 namespace {
 
+constexpr bool kNeedsFault = true;
+constexpr std::string_view kOneMoreReplica = "topics.{t}.{one more replica}";
+constexpr std::string_view kOneMoreBroker = "cluster.brokers={one more broker}";
+constexpr std::string_view kCompression = "producers.{uncompressed}.config.compression.type=zstd";
+constexpr std::string_view kThrottle = "timeline.throttle={throttle}";
+constexpr std::string_view kThrottledReplicas = "topics.{t}.config.follower.replication.throttled.replicas=\"*\"";
+constexpr std::string_view kShortHeartbeat = "consumers.{classic}.config.heartbeat.interval.ms<2000";
+
 // NOLINTNEXTLINE(readability-function-size): the function is a table
 std::span<const FixRow> cause_rows() {
   using enum Cause;
   static constexpr std::string_view kOneCopy = "cost.one-copy";
-  static constexpr std::string_view kOneLess = "cost.one-replica-less";
   static constexpr std::string_view kOneWillDo = "cost.one-in-sync";
   static constexpr std::string_view kMayLose = "cost.may-lose";
   static constexpr std::string_view kAborted = "cost.aborted-records";
   static constexpr std::string_view kFasterCopy = "cost.faster-copy";
-  static constexpr bool kNeedsFault = true;
 
   static constexpr FixRow kRows[] = {
       {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, disk_failed}, "topics.{t}.replication.factor=3"},
@@ -24,6 +30,7 @@ std::span<const FixRow> cause_rows() {
       {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, never_flushed_anywhere, data_deleted},
        "topics.{t}.assignment={across racks}"},
       {{all_replicas_away, min_isr_not_met}, "topics.{t}.replication.factor>{extra replicas}"},
+      {{all_replicas_away, min_isr_not_met}, kOneMoreReplica, {}, kOneMoreBroker},
       {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, no_controller_majority, broker_starting},
        "timeline.{at once}.one_by_one=true",
        {},
@@ -41,6 +48,7 @@ std::span<const FixRow> cause_rows() {
       {{leader_silent_not_reset, broker_unavailable}, "consumers.{g}.config.request.timeout.ms<10000"},
       {{former_leader}, "consumers.{g}.config.metadata.max.age.ms<10000"},
       {{batch_too_large}, "producers.{p}.config.batch.size<16384"},
+      {{page_cache_miss}, kThrottle, {}, kThrottledReplicas},
       {{page_cache_miss}, "cluster.config.num.network.threads>8"},
       {{busy_broker, tls_encryption, no_zero_copy}, "cluster.config.num.network.threads>8"},
       {{busy_broker}, "cluster.config.num.io.threads>8"},
@@ -177,6 +185,7 @@ std::span<const FixRow> cause_rows() {
        "producers.{p}.config.compression.type=lz4",
        {},
        "producers.{p}.config.linger.ms>20"},
+      {{slow_on_the_way}, kCompression},
       {{buffer_full}, "producers.{p}.config.buffer.memory>33554432"},
       // A smaller buffer makes send() wait, so that no batch expires in it.
       {{thin_link, slow_on_the_way, full_links, one_round_trip_at_a_time, quota_exceeded},
@@ -310,12 +319,14 @@ std::span<const FixRow> cause_rows() {
       {{session_expired_while_alive}, "kafka={kip62}"},
       {{dead_member_until_session_ends, poll_interval_exceeded, busy_member_holds_the_rebalance, client_not_running},
        "consumers.{classic}.config.session.timeout.ms<10000"},
+      {{dead_member_until_session_ends, session_expired_while_alive, client_not_running, static_member_away},
+       "consumers.{short session}.config.session.timeout.ms<6000",
+       {},
+       kShortHeartbeat,
+       kNeedsFault},
       {{dead_member_until_session_ends, session_expired_while_alive, busy_member_holds_the_rebalance},
        "consumers.{classic}.config.heartbeat.interval.ms<1000"},
-      {{client_cut_off},
-       "consumers.{classic}.config.session.timeout.ms<6000",
-       {},
-       "consumers.{classic}.config.heartbeat.interval.ms<2000"},
+      {{client_cut_off}, "consumers.{classic}.config.session.timeout.ms<6000", {}, kShortHeartbeat},
       {{client_not_running, client_cut_off, reader_ended},
        "consumers.{g}.members>2",
        {},
@@ -379,7 +390,6 @@ std::span<const FixRow> cause_rows() {
        "topics.{t}.config.unclean.leader.election.enable=true",
        kMayLose},
       {{last_in_sync_replica_away}, "kafka={KRaft unclean}", kMayLose},
-      {{isr_waits_for_the_slowest, slow_disk}, "topics.{t}.assignment={without}", kOneLess},
 
       {{open_transaction}, "producers.{successor}.config.transactional.id={its id}"},
       {{open_transaction}, "producers.{p}.config.transaction.timeout.ms<10000"},
@@ -532,6 +542,8 @@ constexpr std::pair<SymptomKind, std::string_view> kSymptomRows[] = {
     {SymptomKind::pause, "consumers.{several}.static=true"},
     {SymptomKind::pause, "consumers.{several}.config.group.protocol=consumer"},
     {SymptomKind::outage, "producers.{p}.config.request.timeout.ms<5000"},
+    {SymptomKind::outage, "consumers={quiet topic}"},
+    {SymptomKind::latency, "consumers={quiet topic}"},
     {SymptomKind::lag, "producers.{keyless}.partition=round_robin"},
     {SymptomKind::lag, "consumers.{async}.commit=auto"},
     {SymptomKind::errors, "consumers.{async}.commit=auto"},
@@ -548,10 +560,30 @@ constexpr std::string_view kSlowDesignRows[] = {
     "consumers.{batching}.config.max.poll.records>500",
 };
 
+// The usual fixes for a wait, and for sends that time out.
+constexpr FixRow kUsualRows[] = {
+    {{}, "cluster.config.{KRaft session}<3000", {}, "cluster.config.broker.heartbeat.interval.ms<500", kNeedsFault},
+    {{}, "cluster.config.{ZooKeeper session}<6000", {}, {}, kNeedsFault},
+    {{}, "consumers.{classic}.config.session.timeout.ms<6000", {}, kShortHeartbeat, kNeedsFault},
+    {{}, kOneMoreReplica, {}, kOneMoreBroker, kNeedsFault},
+    {{}, "producers.{p}.config.linger.ms>100", {}, "producers.{p}.config.batch.size>262144"},
+    {{}, "producers.{p}.config.max.in.flight.requests.per.connection<5"},
+    {{}, kCompression},
+    {{}, kThrottle, {}, kThrottledReplicas, kNeedsFault},
+};
+
 }  // namespace
+
+std::vector<FixRow> usual_rows(SymptomKind kind) {
+  using enum SymptomKind;
+  for (const SymptomKind waits : {outage, pause, lag, latency, blocked, failed, uncertain})
+    if (kind == waits) return {std::begin(kUsualRows), std::end(kUsualRows)};
+  return {};
+}
 
 std::vector<FixRow> all_fix_rows() {
   std::vector<FixRow> rows{cause_rows().begin(), cause_rows().end()};
+  rows.insert(rows.end(), std::begin(kUsualRows), std::end(kUsualRows));
   for (const auto& [symptom, set] : kSymptomRows) rows.push_back({{}, set});
   for (const std::string_view set : kSlowDesignRows) rows.push_back({{}, set});
   return rows;

@@ -34,7 +34,7 @@ namespace kafkasim::sim {
 ///   {s/4}                       a quarter of the processing time of a slow record. It has a value only if the
 ///                               finding names a slow record, and {fit} and {w/4} only if it names none
 ///   {10r} {10v} {10c} {c/4}     ten times the retention, visibility timeout or disk capacity; a quarter of the disk
-///   {more} {without}            the assignment with three replicas, or without the deciding broker
+///   {more}                      the assignment with three replicas
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
 ///   {throttled move} {10t}      the `reassign` entry with the lowest throttle, and ten times that throttle
 ///   {kip903} {elr}              the first release with that fix, if the cluster is older and uses KRaft
@@ -61,5 +61,7 @@ struct FixRow {
 std::vector<FixRow> all_fix_rows();
 /// The rows for the cause, and then those for the kind of symptom, which have no cause.
 std::vector<FixRow> rows_for(SymptomKind kind, Cause cause);
+/// The rows that are worth a rerun for this kind of symptom if no other row helps.
+std::vector<FixRow> usual_rows(SymptomKind kind);
 
 }  // namespace kafkasim::sim

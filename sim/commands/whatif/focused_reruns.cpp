@@ -50,7 +50,9 @@ void confirm_with_whole_runs(WhatIfPlan plan, const Result& before, const Sympto
     }
   plan.focus.reset();
   plan.extra_seeds = 0;
-  for (std::size_t i = 0; Remedy& whole : try_changes(plan, before, symptom, changes)) {
+  plan.budget = nullptr;
+  AffectedSeeds seeds;
+  for (std::size_t i = 0; Remedy& whole : try_changes(plan, before, symptom, changes, seeds)) {
     Remedy& focused = remedies[chosen[i++]];
     if (whole.outcome <= Remedy::Outcome::sometimes) {  // only the focused runs have tried other seeds
       whole.outcome = focused.outcome;

@@ -71,7 +71,7 @@ constexpr RiskRow kRiskRows[] = {
     {{"on.failure.then=", "on.failure=", "keep.polling="}, "risk.failed-record"},
     {{"retries>"}, "risk.retries"},
     {{"linger.ms<", "batch.size<"}, "risk.small-batches"},
-    {{"compression.type=lz4"}, "risk.compression"},
+    {{"compression.type=lz4", "compression.type=zstd"}, "risk.compression"},
     {{"max.message.bytes>", "max.request.size>", "message.max.bytes>"}, "risk.large-records"},
     {{"workers.order=key"}, "risk.key-order"},
     {{"workers="}, "risk.workers", ChangePriority::last},
@@ -89,6 +89,9 @@ constexpr RiskRow kRiskRows[] = {
     {{"max.poll.records>", "consume>"}, "risk.large-polls", ChangePriority::first},
     {{"linger.ms>", "batch.size>"}, "risk.large-batches"},
     {{"max.in.flight.requests.per.connection>"}, "risk.retries"},
+    {{"max.in.flight.requests.per.connection<"}, "risk.fewer-requests"},
+    {{"timeline.throttle="}, "risk.throttle"},
+    {{"consumers="}, "risk.own-id"},
     {{"partition.assignment.strategy="}, "risk.assignor"},
     {{"group.protocol=consumer"}, "risk.protocol"},
     {{"partitioner=", "partition=", "partitioner.ignore.keys="}, "risk.partitioner"},
@@ -125,7 +128,7 @@ const RiskRow* risk_row(std::span<const RiskRow> rows, const std::string& set, c
   for (const RiskRow& row : rows)
     for (const std::string_view pattern : row.patterns)
       for (const std::string& form : {set, directed, path + "="})
-        if (!pattern.empty() && form.ends_with("." + std::string{pattern})) return &row;
+        if (!pattern.empty() && ("." + form).ends_with("." + std::string{pattern})) return &row;
   return nullptr;
 }
 

@@ -153,7 +153,14 @@ Message cost_message(const SummaryValue& after) {
                                 ? Message{"total." + std::string{name(after.kind)},
                                           {{"of", run.text()}, {"amount", amount_message(after.kind, after.value)}}}
                                 : Message{"fix.unprocessed", {{"client", run}, {"count", after.value}}};
-  Message cost{"fix.cost", {{"statement", statement}}};
+  const Message figure =
+      after.figure.figure != Figure::none
+          ? change_message({after.figure, after.original})
+          : Message{"fix.figure",
+                    {{"label", Message{after.is_total() ? "fix.label.removed" : "fix.label.unprocessed"}},
+                     {"from", after.original},
+                     {"to", after.value}}};
+  Message cost{"fix.cost", {{"figure", figure}, {"statement", statement}}};
   if (after.original > 0)
     cost.set(is_time(after.kind) ? MessageArgument{"before", amount_message(after.kind, after.original)}
                                  : MessageArgument{"before", after.original});
@@ -171,20 +178,22 @@ Message lower_rate(const Result& before, const std::string& name, const RecordFi
            {"after", rate}}};
 }
 
-// Orders the costs: harm to records comes before delays, but a few duplicates come after them.
+// Orders the costs: harm to records comes before delays, but a few duplicates come after them. Of two delays, a row of
+// the summary comes first.
 void order_costs(std::vector<SummaryValue>& costs, std::int64_t records) {
   const auto rank = [&](const SummaryValue& cost) {
     const SymptomSeverity severity = severity_of(cost.kind);
     const bool is_few = severity == SymptomSeverity::duplication && cost.value - cost.original <= records / 100;
-    return is_few ? std::pair{SymptomSeverity::delay, std::max(cost.role, CostRole::minor)}
-                  : std::pair{severity, cost.role};
+    const CostRole role = is_few ? std::max(cost.role, CostRole::minor) : cost.role;
+    return std::array{static_cast<int>(is_few ? SymptomSeverity::delay : severity), static_cast<int>(role),
+                      cost.figure.in_summary ? 0 : 1};
   };
   stable_order(costs, [&](const SummaryValue& a, const SummaryValue& b) { return rank(a) < rank(b); });
 }
 
 // The first cost of each client, and one of the whole run if no client has a cost of its kind.
 std::vector<Message> one_for_each_client(std::vector<SummaryValue> costs, const Result& before, const Result& after) {
-  constexpr std::size_t kMostCosts = 5;
+  constexpr std::size_t kMostCosts = 3;
   order_costs(costs, after.total["sent"]);
   std::array<bool, kSymptomKinds> at_a_client{};
   for (const SummaryValue& cost : costs)
@@ -195,15 +204,15 @@ std::vector<Message> one_for_each_client(std::vector<SummaryValue> costs, const 
     if (statement && stated.insert(client).second) statements.push_back(statement);
   };
   const auto is_delay = [](const SummaryValue& cost) { return severity_of(cost.kind) == SymptomSeverity::delay; };
+  // A total adds up several figures, so the table does not have it. No figure counts the removed records.
   std::erase_if(costs, [&](const SummaryValue& cost) {
-    return cost.figure.client.empty() &&
-           (at_a_client.at(static_cast<std::size_t>(cost.kind)) || (cost.is_total() && is_delay(cost)));
+    return cost.figure.client.empty() && (at_a_client.at(static_cast<std::size_t>(cost.kind)) ||
+                                          (cost.is_total() && cost.kind != SymptomKind::removed));
   });
   for (std::size_t i = 0; i < costs.size() && !is_delay(costs[i]); ++i)
     add(costs[i].figure.client, cost_message(costs[i]));
   // For a producer that awaits each send, the rate says more than a latency.
-  for (const auto& [name, figures] : after.records)
-    add(without_instance(name), lower_rate(before, name, figures));
+  for (const auto& [name, figures] : after.records) add(without_instance(name), lower_rate(before, name, figures));
   for (const SummaryValue& cost : costs) add(cost.figure.client, cost_message(cost));
   if (statements.size() <= kMostCosts) return statements;
   const std::size_t more = statements.size() - kMostCosts;
@@ -216,6 +225,31 @@ std::vector<Message> one_for_each_client(std::vector<SummaryValue> costs, const 
 
 bool is_clearly_worse(SymptomKind kind, std::int64_t before, std::int64_t after) {
   return is_clearly_worse(kind, is_time(kind), before, after);
+}
+
+Message change_message(const FigureChange& change) {
+  const FigureValue& value = change.after;
+  const FigureRow& row = row_of(value.figure);
+  const auto type = row.is_time() ? MessageArgument::Type::duration : MessageArgument::Type::count;
+  return {"fix.figure",
+          {{"label", row.label},
+           {"client", client_message(value.role, value.client)},
+           {"from", type, change.before},
+           {"to", type, value.amount}}};
+}
+
+Message worse_figure(const Result& before, const Result& after, SymptomKind kind, const Symptom& symptom) {
+  Message best;
+  int best_rank = -1;
+  for (const FigureChange& change : compare_figures(figure_values(before), figure_values(after)).changes) {
+    const FigureValue& value = change.after;
+    const int rank = (value.client == symptom.client ? 4 : 0) + (value.figure == symptom.figure ? 2 : 0) +
+                     (value.in_summary ? 1 : 0);
+    if (!change.is_worse() || row_of(value.figure).why != kind || rank <= best_rank) continue;
+    best = change_message(change);
+    best_rank = rank;
+  }
+  return best;
 }
 
 std::int64_t largest_backlog(const Result& result) {

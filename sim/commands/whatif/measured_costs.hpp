@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/commands/whatif/symptom.hpp"
+#include "sim/run/figures/figure_comparison.hpp"
 
 namespace kafkasim::sim {
 
@@ -21,6 +22,13 @@ struct MeasuredCosts {
 bool is_clearly_worse(SymptomKind kind, std::int64_t before, std::int64_t after);
 
 MeasuredCosts measured_costs(const Result& before, const Result& after, const Symptom& symptom);
+
+/// Such as "write outage, longest (producer checkout): 9.8 s -> 12 s".
+Message change_message(const FigureChange& change);
+
+/// The figure for this kind of symptom that gets clearly worse. It prefers the figure and the client of `symptom`, and
+/// is empty if there is none.
+Message worse_figure(const Result& before, const Result& after, SymptomKind kind, const Symptom& symptom);
 
 /// The sum of the largest backlogs of all groups. Unlike the consumer lag, it does not depend on commits.
 std::int64_t largest_backlog(const Result& result);

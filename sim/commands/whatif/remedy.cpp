@@ -109,13 +109,20 @@ std::int64_t rebalance_count(const Result& result, const std::string& group) {
   return figures == nullptr ? 0 : figures->rebalances;
 }
 
+// The longest time for which a partition lacked an in-sync replica.
+Duration longest_under_replication(const Result& result) {
+  Duration longest{};
+  for (const auto& [name, partition] : result.partitions) longest = std::max(longest, partition.under_replicated);
+  return longest;
+}
+
 // Runs the what-if runs for one symptom and evaluates their results.
 class RemedyEvaluator {
  public:
   RemedyEvaluator(const WhatIfPlan& plan, const Result& before, const Symptom& symptom)
       : plan_{plan}, before_{before}, symptom_{symptom}, baseline_{symptom.baseline} {}
 
-  std::vector<Remedy> run(const std::vector<ConfigChange>& changes) {
+  std::vector<Remedy> run(const std::vector<ConfigChange>& changes, AffectedSeeds& seeds) {
     std::vector<RunRequest> requests;
     for (const ConfigChange& change : changes)
       if (!change.already_set) requests.push_back({&change, plan_.seed});
@@ -128,16 +135,17 @@ class RemedyEvaluator {
     const auto extend = [&](std::size_t i) {
       if (remedies[i].outcome == Remedy::Outcome::prevents) run_longer(remedies[i]);
     };
-    return for_each_parallel(remedies.size(), extend) && confirm(remedies) ? remedies : std::vector<Remedy>{};
+    return for_each_parallel(remedies.size(), extend) && confirm(remedies, seeds) ? remedies : std::vector<Remedy>{};
   }
 
   std::vector<EntryTrial> without(const Scenario& scenario, const std::vector<std::set<std::size_t>>& removals) const {
     std::vector<EntryTrial> trials(removals.size());
-    for_each_parallel(removals.size(), [&](std::size_t i) {
-      const WhatIfRun after = run_what_if(*without_entries(scenario, removals[i]), symptom_, budget_for(before_));
+    for_each_parallel(plan_.affordable(removals.size(), before_), [&](std::size_t i) {
+      const WhatIfRun after = rerun(*without_entries(scenario, removals[i]));
       if (!after.unfinished)
         trials[i] = {after.remaining, is_prevented(symptom_, baseline_, after),
-                     reads_nothing(after.result) || keeps_a_problem(before_, after.result, {})};
+                     reads_nothing(after.result) || keeps_a_problem(before_, after.result),
+                     expectation_value(after.result, symptom_)};
     });
     return trials;
   }
@@ -145,6 +153,17 @@ class RemedyEvaluator {
  private:
   bool for_each_parallel(std::size_t count, const std::function<void(std::size_t)>& work) const {
     return run_ordered(count, plan_.jobs, {work, [](std::size_t) { return true; }, plan_.go_on});
+  }
+
+  // One rerun may take only a part of the search's budget, so that it leaves some for the other changes.
+  WhatIfRun rerun(Scenario scenario) const {
+    constexpr std::uint64_t kMostEvents = 800'000;  // enough for run_longer()
+    RunBudget limit = budget_for(before_);
+    if (plan_.budget == nullptr) return run_what_if(std::move(scenario), symptom_, limit);
+    limit.events = std::min(limit.events, std::max(kMostEvents, 3 * before_.events));
+    WhatIfRun run = run_what_if(std::move(scenario), symptom_, limit);
+    plan_.budget->spent += run.unfinished ? static_cast<std::int64_t>(limit.events) : work_of(run.result);
+    return run;
   }
 
   // A run with one changed setting.
@@ -170,7 +189,7 @@ class RemedyEvaluator {
   std::optional<WhatIfRun> result(const ConfigChange& change, std::uint64_t seed) const {
     std::optional<Scenario> scenario = load_with_change(plan_with_prerequisite(change), change.set, seed);
     if (!scenario) return std::nullopt;
-    return run_what_if(std::move(*scenario), symptom_, budget_for(before_));
+    return rerun(std::move(*scenario));
   }
 
   // A higher limit may only delay the symptom past the end of the run. This function repeats the run with a duration
@@ -190,7 +209,7 @@ class RemedyEvaluator {
     longer.sets.push_back("duration=" + std::to_string(extended_duration / 1ms) + "ms");
     std::optional<Scenario> scenario = load_with_change(longer, remedy.change.set, plan_.seed);
     if (!scenario) return;
-    const WhatIfRun after = run_what_if(std::move(*scenario), symptom_, budget_for(before_));
+    const WhatIfRun after = rerun(std::move(*scenario));
     if (after.unfinished) return;
     remedy.extended_duration = extended_duration;
     if (is_reduced_enough(symptom_, baseline_ * times, after.remaining)) return;
@@ -220,15 +239,38 @@ class RemedyEvaluator {
         remedy.remaining < baseline_ - baseline_ / (severity_of(symptom_.kind) == SymptomSeverity::delay ? 5 : 2);
     const MeasuredCosts costs = measured_costs(before_, after->result, symptom_);
     remedy.costs = costs.statements;
-    remedy.rebalance_gain = rebalance_gain(after->result);
+    // A throttled follower returns to the ISR later, which no figure of the table shows.
+    if (const Duration from = longest_under_replication(before_), to = longest_under_replication(after->result);
+        change.set.find(".throttled.rate") != std::string::npos && to > from + 1s)
+      remedy.costs.push_back({"fix.under-replicated", {{"before", from}, {"after", to}}});
+    remedy.other_gain = other_gain(after->result);
     remedy.is_worse = is_clearly_worse(symptom_.kind, baseline_, remedy.remaining);
     remedy.raises_throughput = symptom_.kind == SymptomKind::latency && remedy.after.acked > 2 * remedy.before.acked;
     if (remedy.partly_reduced && leaves_pending(after->result)) remedy.outcome = Remedy::Outcome::postponed;
     if (symptom_.expectation) judge_by_expectation(remedy, after->result);
+    if (remedy.is_worse) remedy.worse_figure = worse_measure(remedy, after->result);
     const bool gone = after->result.fingerprint != before_.fingerprint && is_gone(baseline_, *after);
     if (gone) judge_removal(remedy, after->result, costs);
+    const bool helps = gone || remedy.partly_reduced || remedy.other_gain;
+    remedy.avoids_fault = helps && !std::includes(after->fault_targets.begin(), after->fault_targets.end(),
+                                                  symptom_.fault_targets.begin(), symptom_.fault_targets.end());
+    if (remedy.avoids_fault) remedy.outcome = Remedy::Outcome::inconclusive;
     if (gone || remedy.partly_reduced) judge_by_consumers(remedy, after->result, gone);
     return remedy;
+  }
+
+  // The row of the table that shows that the symptom has grown, or else the value that the reruns compare.
+  Message worse_measure(const Remedy& remedy, const Result& after) const {
+    if (symptom_.expectation)
+      return {"fix.figure",
+              {{"label", Message{"fix.label.expectation"}},
+               {"from", remedy.expectation_baseline},
+               {"to", remedy.expectation_value}}};
+    if (Message figure = worse_figure(before_, after, symptom_.kind, symptom_)) return figure;
+    return {"fix.figure",
+            {{"label", symptom_.metric},
+             {"from", amount_message(symptom_.kind, baseline_)},
+             {"to", amount_message(symptom_.kind, remedy.remaining)}}};
   }
 
   // The answer prints the values of the expectation, so they decide whether a change improves or worsens it.
@@ -248,29 +290,52 @@ class RemedyEvaluator {
     remedy.is_worse = has_same_unit ? is_clearly_worse(symptom_.kind, from, to) : noticeably_more(from, to);
   }
 
-  // A wait is judged by what the consumers get, whichever metric the reruns compare.
+  // A wait is judged by when the consumers have processed their records, whichever metric the reruns compare.
   void judge_by_consumers(Remedy& remedy, const Result& after, bool gone) const {
-    if (gone && symptom_.kind == SymptomKind::outage && find_figures(before_.delivery, symptom_.client) == nullptr)
-      remedy.remaining_wait = remaining_wait(before_, after, Duration{baseline_});
     if (remedy.outcome == Remedy::Outcome::inconclusive || remedy.outcome == Remedy::Outcome::postponed) return;
     remedy.longer_wait = lengthened_wait(before_, after);
-    if (!remedy.longer_wait) return;
-    remedy.remaining_wait.reset();
-    remedy.rebalance_gain = {};
+    if (!remedy.longer_wait) {
+      if (is_longest_wait())
+        remedy.remaining_wait = remaining_wait(before_, after, symptom_.client, Duration{baseline_});
+      remedy.only_fetches = only_fetches(remedy, after);
+      if (!remedy.only_fetches) return;
+    }
+    remedy.other_gain = {};
     remedy.partly_reduced = remedy.raises_throughput = false;
+    remedy.outcome = Remedy::Outcome::no_help;
+    if (remedy.only_fetches) return;
     remedy.is_worse = true;
-    remedy.outcome = gone && symptom_.expectation ? Remedy::Outcome::other_symptom : Remedy::Outcome::no_help;
+    remedy.worse_figure = change_message(remedy.longer_wait->figure);
+    if (gone && symptom_.expectation) remedy.outcome = Remedy::Outcome::other_symptom;
     remedy.other_kind = SymptomKind::outage;
     remedy.other_amount = remedy.longer_wait->after.count();
   }
 
-  // Returns nothing if the symptom is no wait. A count of rebalances is none, and neither is a percentile.
-  std::optional<GroupWait> lengthened_wait(const Result& before, const Result& after) const {
+  // Whether the metric improves only because poll() returns the records earlier.
+  bool only_fetches(const Remedy& remedy, const Result& after) const {
+    const bool measures_delivery = (is_time(symptom_.kind) || symptom_.kind == SymptomKind::lag) &&
+                                   symptom_.kind != SymptomKind::pause &&
+                                   !symptom_.metric.starts_with("time_to_processed(");
+    if (!measures_delivery) return false;
+    if (remedy.change.set.find(".workers=") != std::string::npos &&
+        !noticeably_more(largest_backlog(after), largest_backlog(before_)))
+      return true;
+    const std::optional<GroupWait>& wait = remedy.remaining_wait;
+    // A much longer wait belongs to another incident.
+    return wait && wait->group == symptom_.client && !symptom_.expectation && wait->before.count() <= 2 * baseline_ &&
+           wait->after > wait->before - wait->before / 10;
+  }
+
+  // A count of rebalances is no wait, and neither is a percentile.
+  bool is_longest_wait() const {
     const ExpectationResult* const expected = expectation_of(before_, symptom_);
     const bool is_wait = symptom_.kind == SymptomKind::outage || symptom_.kind == SymptomKind::pause ||
                          (symptom_.kind == SymptomKind::latency && symptom_.scope == Finding::Scope::maximum);
-    if (!is_wait || (expected != nullptr && expected->measured.kind != Value::Kind::duration)) return std::nullopt;
-    return longer_wait(before, after, symptom_.client);
+    return is_wait && (expected == nullptr || expected->measured.kind == Value::Kind::duration);
+  }
+
+  std::optional<GroupWait> lengthened_wait(const Result& before, const Result& after) const {
+    return is_longest_wait() ? longer_wait(before, after, symptom_.client) : std::nullopt;
   }
 
   // Sets the outcome of a change with which the metric no longer shows the symptom.
@@ -285,26 +350,37 @@ class RemedyEvaluator {
     else if (severity_of(symptom_.kind) == SymptomSeverity::loss &&
              received(after, symptom_.client) < received(before_, symptom_.client))
       remedy.outcome = Remedy::Outcome::postponed;
-    else if (const auto other = costs.serious ? costs.serious : other_form(before_, after, remedy.change)) {
+    else if (const auto other = costs.serious ? costs.serious : other_form(before_, after)) {
       remedy.outcome = Remedy::Outcome::other_symptom;
       std::tie(remedy.other_kind, remedy.other_amount) = *other;
-      remedy.other_is_new =
-          costs.serious ||
-          (is_time(other->first) && noticeably_more(amount(before_, other->first, symptom_.client), other->second));
+      remedy.worse_figure = worse_figure(before_, after, other->first, symptom_);
     }
   }
 
-  // An incremental rebalance stops fewer partitions, and static members avoid rebalances. The longest wait shows
-  // neither.
-  Message rebalance_gain(const Result& after) const {
+  // An incremental rebalance stops fewer partitions, static members avoid rebalances, and worker threads let other
+  // records pass a slow one. The longest wait shows none of that.
+  Message other_gain(const Result& after) const {
+    if (!is_time(symptom_.kind) || reads_nothing(after)) return {};
     const Duration original = total_pause(before_, symptom_.client);
     const Duration changed = total_pause(after, symptom_.client);
-    if (!is_time(symptom_.kind) || original.count() < baseline_ || reads_nothing(after)) return {};
+    if (original.count() < baseline_) return earlier_processing(after);
     if (2 * changed < original) return {"fix.total-pause", {{"before", original}, {"after", changed}}};
     const std::int64_t rebalances = rebalance_count(before_, symptom_.client);
     const std::int64_t remaining = rebalance_count(after, symptom_.client);
     if (rebalances <= 1 || 2 * remaining >= rebalances) return {};
     return {"fix.fewer-rebalances", {{"before", rebalances}, {"after", remaining}}};
+  }
+
+  // The p99 of the time until processing ends, if it was close to the longest wait and is at least halved.
+  Message earlier_processing(const Result& after) const {
+    const StartUpFigures* original = find_figures(before_.start_ups, symptom_.client);
+    const StartUpFigures* changed = find_figures(after.start_ups, symptom_.client);
+    if (!is_longest_wait() || original == nullptr || changed == nullptr) return {};
+    const LatencyFigures &from = original->time_to_processed, &to = changed->time_to_processed;
+    if (2 * from.p99.count() < baseline_ || 2 * to.p99 > from.p99 || to.count < from.count - from.count / 100)
+      return {};
+    const FigureValue value{Figure::p99_time_to_processed, ClientRole::group, symptom_.client, to.p99.count()};
+    return {"fix.most-earlier", {{"figure", change_message({value, from.p99.count()})}}};
   }
 
   // A run without a settle phase always ends with some records in flight.
@@ -326,75 +402,76 @@ class RemedyEvaluator {
   }
 
   // Whether the run has a cost that outweighs the symptom, or still has the symptom in another form.
-  bool keeps_a_problem(const Result& before, const Result& after, const ConfigChange& change) const {
-    return measured_costs(before, after, symptom_).serious || other_form(before, after, change) ||
+  bool keeps_a_problem(const Result& before, const Result& after) const {
+    return measured_costs(before, after, symptom_).serious || other_form(before, after) ||
            lengthened_wait(before, after);
   }
 
   // The part of the symptom that its metric no longer counts.
-  std::optional<SymptomAmount> other_form(const Result& before, const Result& after, const ConfigChange& change) const {
+  std::optional<SymptomAmount> other_form(const Result& before, const Result& after) const {
     // Records can have the same kind of problem in another way, which the metric does not count.
     if (const std::int64_t left = amount(after, symptom_.kind, symptom_.client);
         severity_of(symptom_.kind) != SymptomSeverity::delay && !symptom_.expectation && !is_wrong_count(symptom_) &&
-        !symptom_.counts_processing &&
+        !symptom_.counts_processing && symptom_.figure != Figure::at_risk &&
         !is_reduced_enough(symptom_, amount(before, symptom_.kind, symptom_.client), left) &&
         amount(before, symptom_.kind, symptom_.client) - left < baseline_ / 2)
       return std::pair{symptom_.kind, left};
-    // A pause is not over if the partition has an owner again but its records are still not consumed.
-    if (const std::int64_t waits = amount(after, SymptomKind::outage, symptom_.client);
-        symptom_.kind == SymptomKind::pause && waits * 2 >= baseline_ &&
-        amount(before, SymptomKind::outage, symptom_.client) <= 2 * baseline_ &&
-        !is_start_up_wait(after, symptom_.client, Duration{waits}))
-      return std::pair{SymptomKind::outage, waits};
-    // The delivery of a record ends with poll(), even if the record then waits for a worker thread.
-    if (change.set.find(".workers=") != std::string::npos &&
-        !noticeably_more(largest_backlog(after), largest_backlog(before)))
-      return std::pair{SymptomKind::lag, largest_backlog(after)};
     return std::nullopt;
   }
 
-  // Repeats each change that helped with extra seeds that also show the symptom. Returns false after an interrupt.
-  bool confirm(std::vector<Remedy>& remedies) const {
-    const auto helped = [](const Remedy& remedy) { return remedy.outcome == Remedy::Outcome::prevents; };
-    if (std::none_of(remedies.begin(), remedies.end(), helped)) return true;
-    std::vector<std::pair<std::uint64_t, WhatIfRun>> affected_runs;
+  // Returns nothing after an interrupt.
+  AffectedSeeds find_affected_seeds() const {
+    std::vector<WhatIfRun> affected;
     constexpr std::uint64_t kSeedsPerWanted = 5, kFewestSeeds = 20;
     const auto [first, last] = plan_.extra_seed_range.value_or(std::pair{
         plan_.seed + 1, plan_.seed + std::max<std::uint64_t>(kFewestSeeds, kSeedsPerWanted * plan_.extra_seeds)});
-    for (std::uint64_t tried = 0; affected_runs.size() < plan_.extra_seeds && tried <= last - first;) {
-      const std::size_t batch_size =
-          std::min<std::uint64_t>(plan_.extra_seeds - affected_runs.size(), last - first - tried + 1);
+    for (std::uint64_t tried = 0; affected.size() < plan_.extra_seeds && tried <= last - first;) {
+      const std::size_t batch_size = plan_.affordable(
+          std::min<std::uint64_t>(plan_.extra_seeds - affected.size(), last - first - tried + 1), before_);
+      if (batch_size == 0) break;
       const std::uint64_t next = first + tried;
       std::vector<std::optional<WhatIfRun>> batch(batch_size);
       const auto run = [&](std::size_t i) {
         if (next + i != plan_.seed) batch[i] = result({}, next + i);
       };
-      if (!for_each_parallel(batch_size, run)) return false;
-      for (std::size_t i = 0; i < batch_size; ++i)
-        if (batch[i] && occurs(*batch[i])) affected_runs.emplace_back(next + i, std::move(*batch[i]));
+      if (!for_each_parallel(batch_size, run)) return std::nullopt;
+      for (std::optional<WhatIfRun>& candidate : batch)
+        if (candidate && occurs(*candidate)) affected.push_back(std::move(*candidate));
       tried += batch_size;
     }
+    return affected;
+  }
+
+  // Repeats each change that helped with extra seeds that also show the symptom. Returns false after an interrupt.
+  bool confirm(std::vector<Remedy>& remedies, AffectedSeeds& seeds) const {
+    const auto helped = [](const Remedy& remedy) { return remedy.outcome == Remedy::Outcome::prevents; };
+    const auto fixes = static_cast<std::size_t>(std::count_if(remedies.begin(), remedies.end(), helped));
+    if (fixes == 0) return true;
+    const bool can_confirm = plan_.extra_seeds > 0 && plan_.affordable(fixes + 1, before_) > fixes;
+    if (!seeds && can_confirm) seeds = find_affected_seeds();
+    if (!seeds && can_confirm) return false;
+    const std::size_t tested = can_confirm ? plan_.affordable(fixes * seeds->size(), before_) / fixes : 0;
     std::vector<std::pair<Remedy*, std::size_t>> pairs;
     std::vector<RunRequest> requests;
     for (Remedy& remedy : remedies)
-      for (std::size_t i = 0; helped(remedy) && i < affected_runs.size(); ++i) {
+      for (std::size_t i = 0; helped(remedy) && i < tested; ++i) {
         pairs.emplace_back(&remedy, i);
-        requests.push_back({&remedy.change, affected_runs[i].first});
+        requests.push_back({&remedy.change, (*seeds)[i].result.seed});
       }
     std::vector<std::optional<WhatIfRun>> after;
     if (!results(requests, after)) return false;
     for (std::size_t i = 0; i < pairs.size(); ++i) {
       Remedy& remedy = *pairs[i].first;
-      const WhatIfRun& before = affected_runs[pairs[i].second].second;
+      const WhatIfRun& before = (*seeds)[pairs[i].second];
       ++remedy.seeds_tested;
       if (!after[i]) continue;
-      if (is_gone(before.remaining, *after[i]) && !keeps_a_problem(before.result, after[i]->result, remedy.change))
+      if (is_gone(before.remaining, *after[i]) && !keeps_a_problem(before.result, after[i]->result))
         ++remedy.seeds_prevented;
     }
     // A change that helps with only some seeds may have helped by chance.
     for (Remedy& remedy : remedies) {
       if (!helped(remedy)) continue;
-      remedy.seeds_wanted = plan_.extra_seeds;
+      remedy.seeds_wanted = can_confirm && tested == seeds->size() ? plan_.extra_seeds : tested;
       if (remedy.seeds_prevented < remedy.seeds_tested || remedy.seeds_tested == 0)
         remedy.outcome = Remedy::Outcome::sometimes;
     }
@@ -415,12 +492,24 @@ class RemedyEvaluator {
 
 }  // namespace
 
-void shorten_search(WhatIfPlan& plan, std::uint64_t events) {
-  constexpr std::uint64_t kLongRun = 200'000;  // above it two seeds confirm a fix, and above twice as much one seed
-  if (events <= kLongRun) return;
-  plan.shortened = true;
-  plan.extra_seeds = events > 2 * kLongRun ? 1 : 2;
-  plan.extra_seed_range = {plan.seed + 1, plan.seed + 3 * plan.extra_seeds};
+std::size_t WhatIfPlan::affordable(std::size_t wanted, const Result& run) const {
+  if (budget == nullptr) return wanted;
+  const auto runs = static_cast<std::size_t>(std::max<std::int64_t>(0, budget->total - budget->spent) / work_of(run));
+  if (runs < wanted) budget->has_shortened = true;
+  return std::min(runs, wanted);
+}
+
+void limit_search(WhatIfPlan& plan, SearchBudget& budget, std::int64_t done, const Result& run) {
+  constexpr std::int64_t kMostWork = 4'000'000;
+  constexpr std::int64_t kFewestRuns = 5;  // even the longest run gets an answer
+  constexpr std::int64_t kRunsPerSeed = 12;
+  budget.total = std::max(kMostWork - done, kFewestRuns * work_of(run));
+  plan.budget = &budget;
+  const auto seeds = static_cast<std::size_t>(budget.total / work_of(run) / kRunsPerSeed);
+  if (seeds >= plan.extra_seeds) return;
+  budget.has_shortened = true;
+  plan.extra_seeds = seeds;
+  if (seeds > 0) plan.extra_seed_range = {plan.seed + 1, plan.seed + 3 * seeds};
 }
 
 bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::int64_t remaining) {
@@ -458,8 +547,8 @@ std::vector<EntryTrial> try_without(const WhatIfPlan& plan, const Scenario& scen
 }
 
 std::vector<Remedy> try_changes(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                                const std::vector<ConfigChange>& changes) {
-  return RemedyEvaluator{plan, before, symptom}.run(changes);
+                                const std::vector<ConfigChange>& changes, AffectedSeeds& seeds) {
+  return RemedyEvaluator{plan, before, symptom}.run(changes, seeds);
 }
 
 }  // namespace kafkasim::sim

@@ -22,7 +22,8 @@ struct MetricRow {
 
 // The counts of a kind come from the table of figures. These rows add the metrics that are no figure, and those that
 // measure a wait or a lag from the first fault on. The rows of a kind are in the order of preference, and one that does
-// not fit the client is left out.
+// not fit the client is left out. The wait of a record ends with its processing, because a change can make poll()
+// return a record earlier that is then processed just as late.
 constexpr MetricRow kMetricRows[] = {
     {SymptomKind::lost, "not_mirrored()"},
     {SymptomKind::failed, "lost_unacked({c})"},
@@ -41,6 +42,7 @@ constexpr MetricRow kMetricRows[] = {
     {SymptomKind::diverged, "diverged()"},
 
     {SymptomKind::outage, "latency({c}, max)", FindingType::produce_max},
+    {SymptomKind::outage, "time_to_processed({c}, max)", FindingType::end_to_end_max},
     {SymptomKind::outage, "first_delivery({c}, max)", FindingType::end_to_end_max},
     {SymptomKind::outage, "partition_gap({c})"},
     {SymptomKind::outage, "gap({c})"},
@@ -56,9 +58,12 @@ constexpr MetricRow kMetricRows[] = {
     {SymptomKind::latency, "time_to_processed({c}, max)", FindingType::processed_late},
     {SymptomKind::latency, "latency({c}, p50)", FindingType::produce_median},
     {SymptomKind::latency, "latency({c}, max)", FindingType::produce_max},
+    {SymptomKind::latency, "time_to_processed({c}, p50)", FindingType::end_to_end_median},
+    {SymptomKind::latency, "time_to_processed({c}, max)", FindingType::end_to_end_max},
     {SymptomKind::latency, "first_delivery({c}, p50)", FindingType::end_to_end_median},
     {SymptomKind::latency, "first_delivery({c}, max)", FindingType::end_to_end_max},
     {SymptomKind::latency, "latency({c}, p99)"},
+    {SymptomKind::latency, "time_to_processed({c}, p99)"},
     {SymptomKind::latency, "first_delivery({c}, p99)"},
     {SymptomKind::blocked, "blocked({c}, max)"},
     {SymptomKind::blocked, "partition_gap({c})"},
@@ -99,6 +104,9 @@ std::string expression_of(const MetricRow& row, const Symptom& symptom, const Fi
       {"{e}", error == nullptr || error->names.empty() ? "" : error->names.front()},
       {"{end}", finding.scope == Finding::Scope::end_of_traffic ? " at " + written_time(finding.to) : ""}};
   std::string text{row.expression};
+  // An expectation on the delivery has its own metric.
+  if (symptom.expectation && text.starts_with("time_to_processed(") && row.finding != FindingType::processed_late)
+    return "";
   if (!finding.only_for.empty() && (text.starts_with("first_delivery(") || text.starts_with("partition_pause(")))
     text.replace(0, text.find('('), finding.only_for);
   for (const auto& [placeholder, value] : values) {
@@ -126,6 +134,7 @@ bool has_lost_only_writer(const Scenario& scenario, const Finding& finding) {
 }
 
 std::vector<std::string> candidates(const Scenario& scenario, const Result& result, const Symptom& symptom) {
+  if (symptom.figure == Figure::at_risk) return {figure_call(symptom.figure, symptom.client)};
   const Finding finding = symptom.finding.value_or(Finding{});
   const bool is_peak = symptom.kind == SymptomKind::lag && finding.scope == Finding::Scope::maximum;
   const Instant from = is_time(symptom.kind) || is_peak ? measured_from(scenario, result, symptom) : kStart;
@@ -175,8 +184,12 @@ Symptom with_metric(const Scenario& scenario, const Result& result, Symptom symp
   if (expressions.empty()) return symptom;
   Scenario measured = scenario;
   for (const std::string& expression : expressions) measured.show.push_back({"", expression, {}});
+  if (symptom.finding)
+    for (const std::size_t entry : symptom.finding->entries)
+      symptom.first_fault = std::min(symptom.first_fault, result.timeline.at(entry).at.value_or(kNever));
   const WhatIfRun run = run_what_if(std::move(measured), symptom);
   if (run.unfinished) return symptom;
+  symptom.fault_targets = run.fault_targets;
   // Of the metrics that show the problem, the first one with the number of the headline is the best.
   const std::int64_t total = amount(result, symptom), own = symptom.finding ? symptom.finding->amount : total;
   const bool counts = !is_time(symptom.kind) && (symptom.kind != SymptomKind::lag || own != total);
@@ -202,10 +215,6 @@ Symptom with_metric(const Scenario& scenario, const Result& result, Symptom symp
     symptom.baseline = value;
   }
   return symptom;
-}
-
-bool has_metric(const Scenario& scenario, const Symptom& symptom) {
-  return !symptom.metric.empty() && is_valid(symptom.metric, scenario);
 }
 
 std::shared_ptr<const Scenario> showing_metric(Scenario scenario, const Symptom& symptom) {

@@ -13,9 +13,6 @@ struct Scenario;
 /// client, and a time or a lag is measured from the first fault on. It stays empty if no metric shows the symptom.
 Symptom with_metric(const Scenario& scenario, const Result& result, Symptom symptom);
 
-/// Whether the symptom's metric is valid in this scenario. Another variant can lack its client.
-bool has_metric(const Scenario& scenario, const Symptom& symptom);
-
 /// The scenario with the symptom's metric as its last `show` line.
 std::shared_ptr<const Scenario> showing_metric(Scenario scenario, const Symptom& symptom);
 

@@ -1,6 +1,8 @@
-// Limits the length of a what-if run. A change can keep a timeline from ending, or multiply the events of a run.
+// Limits the length of one what-if run, and the work of all of them. A change can keep a timeline from ending, or
+// multiply the events of a run.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <limits>
 
@@ -19,5 +21,19 @@ inline RunBudget budget_for(const Result& run) {
   constexpr std::uint64_t kTimesTheEvents = 20, kSpareEvents = 500'000;
   return {later(later(kStart + 2min, run.simulated), run.simulated), kTimesTheEvents * run.events + kSpareEvents};
 }
+
+/// An estimate of the CPU time of a run, in events. Large batches take few events, but each record takes time.
+inline std::int64_t work_of(const Result& run) {
+  constexpr std::int64_t kSetUp = 3'000;
+  return kSetUp + static_cast<std::int64_t>(run.events) + run.total["sent"] / 2;
+}
+
+/// The work that the reruns of one search may take. It counts no real time, so the search is deterministic.
+struct SearchBudget {
+  std::int64_t total = 0;
+  /// Reruns add to it on their own threads. Read it only while none is running.
+  std::atomic<std::int64_t> spent = 0;
+  bool has_shortened = false;  // a change, a fault or a seed was left untested
+};
 
 }  // namespace kafkasim::sim

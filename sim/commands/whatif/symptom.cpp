@@ -208,7 +208,7 @@ bool is_made_for(const Finding& finding, const Symptom& symptom) {
 }
 
 Selection select(const Result& result, const Symptom& symptom) {
-  if (symptom.unrelated) return {};
+  if (symptom.unrelated || symptom.figure == Figure::at_risk) return {};
   if (const Problem* problem = problem_of(result, symptom)) return largest_part(result, *problem);
   // The analysis reports the maximum of a latency as an outage.
   const SymptomKind kind =
@@ -238,6 +238,7 @@ Selection select(const Result& result, const Symptom& symptom) {
 std::int64_t amount(const Result& result, const Symptom& symptom) {
   if (symptom.unrelated) return 0;
   if (const Problem* problem = problem_of(result, symptom)) return problem->total;
+  if (symptom.figure == Figure::at_risk) return highest_value(result, symptom.figure, symptom.client)->amount;
   const Selection selection = select(result, symptom);
   const std::int64_t figure = amount(result, symptom.kind, symptom.client);
   if (selection.finding == nullptr) return figure;
@@ -376,8 +377,7 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
       if (const Finding* call = select(result, {SymptomKind::blocked, client}).finding;
           call != nullptr && call->amount > finding->amount)
         continue;
-    if (finding != nullptr && symptom.client.empty())
-      symptom.client = without_instance(finding->client);
+    if (finding != nullptr && symptom.client.empty()) symptom.client = without_instance(finding->client);
     if (finding != nullptr && (kind == SymptomKind::lag || kind == SymptomKind::latency))
       symptom.scope = finding->scope;
     if (!symptom.client.empty()) return with_listed_problem(result, std::move(symptom));
@@ -402,7 +402,9 @@ std::optional<FigureValue> highest_value(const Result& result, Figure figure, co
 std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const std::string& client) {
   const FigureRow& row = row_of(figure);
   const std::optional<FigureValue> value = highest_value(result, figure, client);
-  if (!row.why || !value || value->amount == 0 || row.figure == Figure::at_risk) return std::nullopt;
+  if (!row.why || !value || value->amount == 0) return std::nullopt;
+  // No record has come to harm, so there is no finding.
+  if (figure == Figure::at_risk) return Symptom{.kind = *row.why, .client = value->client, .figure = figure};
   std::optional<Symptom> symptom;
   for (const Problem& problem : result.problems)
     if (problem.figure == value->figure && problem.client == value->client) symptom = problem_symptom(result, problem);
@@ -438,10 +440,6 @@ std::optional<Symptom> default_symptom(const Result& result, const std::string& 
   if (!failed) failed = failed_expectation(result, client, false);
   if (failed) return failed;
   for (const Problem& problem : result.problems) {
-    // A later pause says more than the start-up, even if it is too short to be a problem.
-    if (const auto pause = problem.of_start_up ? named_symptom(result, SymptomKind::pause, 0, client) : std::nullopt;
-        pause && pause->kind == SymptomKind::pause && !is_start_up_effect(result, *pause))
-      return pause;
     if (matches_client(problem.client, client)) return problem_symptom(result, problem);
     // A problem covers all instances of a client, and the user can ask about one of them.
     if (!problem.client.empty() && matches_client(client, problem.client))

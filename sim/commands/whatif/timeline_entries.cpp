@@ -14,7 +14,7 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::size_t kMostSuspects = 5;  // the nearest entries fill up those that the finding names
-constexpr Duration kAftermath = 60s;  // a fault can lose a record long after its acknowledgement
+constexpr Duration kAftermath = 60s;      // a fault can lose a record long after its acknowledgement
 
 std::string verb_and_targets(const Entry& entry) {
   std::string text = "'" + verb_name(entry);
@@ -42,6 +42,18 @@ std::string entry_text(const Scenario& scenario, const Entry& entry) {
   if (entry.when.kind == When::Kind::at && entry.when.at.low == entry.when.at.high)
     return say("why.entry-at", {{"entry", text}, {"at", kStart + entry.when.at.low}});
   return say("why.entry-in-line", {{"entry", text}, {"line", entry.place.line}});
+}
+
+std::string entry_name(const Scenario& scenario, const Entry& entry) {
+  static constexpr std::pair<std::string_view, std::string_view> kNouns[] = {
+      {"crash", "why.entry.crash"},       {"freeze", "why.entry.freeze"},       {"power_loss", "why.entry.power-loss"},
+      {"shutdown", "why.entry.shutdown"}, {"restart", "why.entry.restart"},     {"isolate", "why.entry.isolation"},
+      {"slow", "why.entry.slowdown"},     {"slow_disk", "why.entry.slow-disk"}, {"degrade", "why.entry.degraded-link"}};
+  std::size_t uses = 0;
+  for (const Entry& other : scenario.timeline) uses += &other.verb() == &entry.verb() ? 1U : 0U;
+  for (const auto& [verb, id] : kNouns)
+    if (uses == 1 && verb == entry.verb().name) return say(id);
+  return entry_text(scenario, entry);
 }
 
 std::vector<std::size_t> suspect_entries(const Scenario& scenario, const Result& result, const Finding& finding) {

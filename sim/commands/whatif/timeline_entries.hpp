@@ -18,6 +18,8 @@ struct Result;
 /// Names an entry for the user: "'crash: leader of orders-0'". If another entry has the same text, it adds the time
 /// or the line.
 std::string entry_text(const Scenario& scenario, const Entry& entry);
+/// Names an entry inside a sentence: "the crash" if it is the only one with such a verb, and otherwise entry_text().
+std::string entry_name(const Scenario& scenario, const Entry& entry);
 /// The indices of a few entries that may have led to a finding: all that it blames, then the nearest in time.
 std::vector<std::size_t> suspect_entries(const Scenario& scenario, const Result& result, const Finding& finding);
 /// The scenario in which these entries do nothing. They keep their ids and times, so other entries can refer to them.

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "sim/commands/whatif/effective_settings.hpp"
+#include "sim/commands/whatif/fault_targets.hpp"
 #include "sim/commands/whatif/remedy.hpp"
 #include "sim/commands/whatif/rerun_metric.hpp"
 #include "sim/common/util/run_limits.hpp"
@@ -36,7 +37,13 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   observers.add(lag);
   simulation.observe(&observers);
   simulation.end_timeline_by(budget.timeline_ends_by);
+  HostRoles roles;
   try {
+    if (symptom.first_fault != kNever) {
+      while (simulation.events() < budget.events && simulation.next_at() < symptom.first_fault && simulation.step()) {
+      }
+      roles = host_roles(simulation.view());
+    }
     while (simulation.events() < budget.events && simulation.step()) {
     }
   } catch (const RunStopped& stopped) {
@@ -48,6 +55,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   Verdict verdict = judge(view);
   WhatIfRun run{make_result(simulation, verdict, lag)};
   run.pauses = simulation.focus().pauses();
+  run.fault_targets = fault_targets(view.scenario(), run.result, symptom, roles);
   if (symptom.metric.empty()) return run;
   const std::optional<std::int64_t> value = whole_number(run.result.shown.back());
   if (!value && !symptom.expectation) return {.result = {}, .unfinished = true};

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,7 +24,8 @@ struct WhatIfRun {
   std::int64_t remaining = 0;  // the value of the symptom's metric
   /// The warm start failed, the run exceeded its budget, or the metric has no value. `result` is empty.
   bool unfinished = false;
-  std::vector<LoadPause> pauses{};  // of a focused run
+  std::vector<LoadPause> pauses{};        // of a focused run
+  std::set<std::string> fault_targets{};  // see fault_targets()
 };
 /// A count, or a time in nanoseconds. Returns nothing if the metric has no value.
 std::optional<std::int64_t> whole_number(const ShownValue& shown);

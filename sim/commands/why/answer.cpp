@@ -4,9 +4,12 @@
 #include <set>
 
 #include "core/base/stable_order.hpp"
+#include "sim/analysis/problems/problems.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/start_up.hpp"
+#include "sim/record/result/table/measurements.hpp"
+#include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -25,11 +28,18 @@ std::string client_name(const Result& result, const std::string& client) {
   return say(among(result.records) || among(result.senders) ? "name.producer" : "name.topic", {{"name", client}});
 }
 
-// The finding's own text is the headline only if the finding covers the whole amount of the symptom.
-Message headline_of(const Result& result, const Symptom& symptom, const Finding* finding, std::int64_t amount) {
-  if (const Problem* problem = problem_of(result, symptom);
-      problem != nullptr && (finding == nullptr || finding->amount != amount))
-    return problem->statement;
+// The entry of the section Result that the answer explains, or null.
+const Problem* listed_problem(const Result& result, const Symptom& symptom, const Finding* finding) {
+  if (const Problem* problem = problem_of(result, symptom)) return problem;
+  for (const Problem& problem : result.problems)
+    if (!problem.parts.empty() && !problem.parts[0].findings.empty() && symptom.number == 0 &&
+        &findings_of(result, problem)[problem.parts[0].findings[0]] == finding)
+      return &problem;
+  return nullptr;
+}
+
+// The finding's own text states the harm only if the finding covers the whole amount of the symptom.
+Message unlisted_harm(const Result& result, const Symptom& symptom, const Finding* finding, std::int64_t amount) {
   if (finding != nullptr && (is_time(finding->kind) || finding->kind == SymptomKind::lag || finding->amount == amount))
     return finding->symptom;
   return {"total." + std::string{symptom.kind == SymptomKind::passed ? "passed" : name(symptom.kind)},
@@ -72,12 +82,54 @@ std::vector<Finding> overlapping_waits(const Result& result, const Finding& find
   return waits;
 }
 
+bool is_wait_or_lag(SymptomKind kind) { return is_time(kind) || kind == SymptomKind::lag; }
+
+// The explained wait, and the longest wait of each episode that the client has in the section Result.
+std::vector<ObservedWait> observed_waits(const Result& result, const std::string& client, const Finding* explained) {
+  std::vector<const Finding*> findings;
+  if (explained != nullptr && is_wait_or_lag(explained->kind)) findings.push_back(explained);
+  for (const Problem& problem : result.problems)
+    for (const ProblemPart& part : problem.parts) {
+      if (!is_wait_or_lag(problem.kind) || part.findings.empty() || problem.client != without_instance(client))
+        continue;
+      const Finding* longest = &findings_of(result, problem)[part.findings[0]];
+      if (longest != explained) findings.push_back(longest);
+    }
+  std::vector<ObservedWait> waits;
+  for (const Finding* finding : findings)
+    if (std::vector<Message> states = wait_states(*finding); !states.empty())
+      waits.push_back({finding->symptom, std::move(states)});
+  return waits;
+}
+
+// The lines below the harm. A count of records has those of the section Result, which add up to its total.
+std::vector<std::string> cause_lines(const Answer& answer, const Problem* problem) {
+  if (problem != nullptr && problem->is_sum && !problem->parts.empty()) return problem_details(*problem);
+  std::vector<std::string> lines;
+  const Finding& finding = answer.finding;
+  for (const Message& cause : finding.symptom ? short_causes(finding) : finding_reasons(finding))
+    lines.push_back(reason_sentences({cause}));
+  if (!lines.empty() && answer.share > 0 && answer.share < answer.total_affected)
+    lines.push_back(say("why.share", {{"share", answer.share}, {"all", answer.total_affected}}));
+  return lines;
+}
+
+// The metric `at_risk` counts a record only in these two cases.
+void explain_risk(const Result& result, Answer& answer) {
+  bool awaits_followers = true;
+  for (const auto& [name, figures] : result.records)
+    if (matches_client(name, answer.figure->client)) awaits_followers = awaits_followers && figures.awaits_followers;
+  answer.headline = {"why.at-risk", {{"name", answer.figure->client}, {"count", answer.amount}}};
+  answer.finding.explanation.cause = awaits_followers ? Cause::isr_shrunk_to_one : Cause::acked_by_leader_alone;
+  answer.finding.explanation.add({awaits_followers ? "why.at-risk.alone" : "why.at-risk.acks-1"});
+}
+
 }  // namespace
 
 std::array<std::string, 2> Answer::cause_paragraphs() const {
   const std::string reasons = reason_sentences(finding_reasons(finding));
   if (finding.explanation.cause != Cause::unknown) {
-    const Message rule = rule_of(finding.explanation.cause, finding.variant);
+    const Message rule = is_wait_or_lag(symptom.kind) ? Message{} : rule_of(finding.explanation.cause, finding.variant);
     return {reasons, rule ? Message{"why.rule", {{"rule", rule}}}.sentence() : ""};
   }
   if (!record_events.empty() && !finding.symptom) return {};
@@ -129,12 +181,20 @@ Answer explain(const Result& result, Symptom symptom) {
         answer.start_up.set({"advice", Message{"why.warm-start"}});
     }
   }
-  answer.headline = headline_of(result, symptom, finding, answer.amount);
+  const Problem* problem = listed_problem(result, symptom, finding);
+  answer.headline = problem != nullptr ? problem->statement : unlisted_harm(result, symptom, finding, answer.amount);
+  if (symptom.figure == Figure::at_risk) explain_risk(result, answer);
+  for (const Problem& other : result.problems)
+    if (symptom.kind == SymptomKind::failed && other.figure == Figure::failed_in_log && other.client == symptom.client)
+      answer.stored_total = other.statement;
   if (const ExpectationResult* expected = expectation_of(result, symptom)) {
     if (const StoryLine* request = rejected_request(result, *expected))
       for (const Message& reason : rejection_reasons(result, *request)) answer.finding.explanation.add(reason);
+    if (finding != nullptr) answer.harm = answer.headline;
     answer.headline = {"why.check-failed", {{"check", expected->text}, {"value", expectation_value(result, symptom)}}};
   }
+  answer.causes = cause_lines(answer, problem);
+  answer.waits = observed_waits(result, symptom.client, finding);
   const bool known = finding != nullptr && finding->explanation.cause != Cause::unknown;
   for (const std::size_t line : known ? evidence_lines(result, *finding) : main_events(result.story)) {
     StoryLine& shown = answer.story.emplace_back(result.story[line]);
@@ -144,6 +204,24 @@ Answer explain(const Result& result, Symptom symptom) {
   }
   answer.symptom = std::move(symptom);
   return answer;
+}
+
+Message measure_of(const Result& result, const Answer& answer) {
+  const Symptom& symptom = answer.symptom;
+  const Message value = amount_message(symptom.kind, symptom.baseline);
+  if (symptom.expectation || symptom.metric.empty() ||
+      value.full_key() == amount_message(symptom.kind, answer.amount).full_key())
+    return {};
+  std::string label = symptom.metric;
+  for (const FigureValue& figure : figure_values(result)) {
+    const FigureRow& row = row_of(figure.figure);
+    const bool fits = symptom.metric.starts_with("time_to_processed(")
+                          ? row.section == TableSection::latency && row.name.ends_with("time_to_processed")
+                      : row.figure == Figure::peak_lag ? symptom.metric.starts_with("max(backlog(")
+                                                       : symptom.metric == figure_call(row.figure, figure.client);
+    if (fits && figure.client == symptom.client && figure.amount == symptom.baseline) label = row.label;
+  }
+  return {"why.measure", {{"label", label}, {"value", value}}};
 }
 
 std::vector<Problem> other_problems(const Result& result, const Symptom& symptom) {

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "sim/commands/why/answer.hpp"
+#include "sim/commands/why/answer_text.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"

@@ -1,8 +1,10 @@
-// Formats the answer of `kafkasim why` for the terminal.
+#include "sim/commands/why/answer_text.hpp"
+
 #include <algorithm>
+#include <utility>
 
 #include "core/base/stable_order.hpp"
-#include "sim/commands/why/answer.hpp"
+#include "sim/commands/whatif/measured_costs.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
@@ -10,37 +12,22 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kClockWidth = 10;
-
-std::string paragraph(const std::string& text, std::size_t indent, std::size_t columns) {
-  std::string out;
-  for (const std::string& line : wrap(text, columns - indent)) out += std::string(indent, ' ') + line + "\n";
-  return out;
-}
-
-// A paragraph with the time in its left margin.
-std::string timed_line(Instant at, const std::string& text, std::size_t columns) {
-  std::string out;
-  const std::string clock = pad_left(clock_text(at), kClockWidth);
-  for (const std::string& line : wrap(text, columns - kClockWidth - 4))
-    out += "  " + (out.empty() ? clock : std::string(kClockWidth, ' ')) + "  " + line + "\n";
-  return out;
-}
-
 bool eases(const Remedy& remedy) { return remedy.outcome == Remedy::Outcome::no_help && remedy.partly_reduced; }
 
 bool is_useful(const Remedy& remedy) {
   return remedy.outcome <= Remedy::Outcome::sometimes || eases(remedy) ||
-         (remedy.outcome == Remedy::Outcome::no_help && (remedy.raises_throughput || remedy.rebalance_gain));
+         (remedy.outcome == Remedy::Outcome::no_help && (remedy.raises_throughput || remedy.other_gain));
 }
 
 bool has_no_effect(const Remedy& remedy) {
-  return remedy.outcome == Remedy::Outcome::already_set ||
+  return remedy.outcome == Remedy::Outcome::already_set || remedy.outcome == Remedy::Outcome::inconclusive ||
          (remedy.outcome == Remedy::Outcome::no_help && !is_useful(remedy) && !remedy.is_worse);
 }
 
 Message wait_message(std::string_view id, const GroupWait& wait) {
-  return {id, {{"group", wait.group}, {"waited", wait.before}, {"waits", wait.after}}};
+  return {
+      id,
+      {{"figure", change_message(wait.figure)}, {"group", wait.group}, {"waited", wait.before}, {"waits", wait.after}}};
 }
 
 Message outcome_of(const Remedy& remedy, SymptomKind kind) {
@@ -55,10 +42,11 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
   Message effect{checked ? "fix.passes" : gone ? "fix.prevents" : "fix.reduces", {from, value, {"left", left}}};
   if (!checked && remedy.baseline == 0) effect = {"fix.passes"};
   if (remedy.longer_wait) return wait_message("fix.longer-wait", *remedy.longer_wait).set(from).set(value);
+  if (remedy.only_fetches) return {"fix.only-fetches"};
   switch (remedy.outcome) {
     case Remedy::Outcome::prevents:
       return remedy.seeds_tested == remedy.seeds_wanted
-                 ? effect
+                 ? effect.set({"seeds", remedy.seeds_tested})
                  : Message{"fix.few-seeds", {{"effect", effect}, {"seeds", remedy.seeds_tested}}};
     case Remedy::Outcome::sometimes:
       return {remedy.seeds_prevented > 0 ? "fix.some-seeds"
@@ -69,11 +57,12 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
     case Remedy::Outcome::no_help:
       if (remedy.raises_throughput)
         return {"fix.throughput", {{"before", remedy.before.acked}, {"after", remedy.after.acked}}};
-      if (remedy.is_worse) return {"fix.worse", {from, value}};
+      if (remedy.is_worse) return {"fix.worse", {from, value, {"figure", remedy.worse_figure}}};
       return {!eases(remedy) ? "fix.no-help" : remedy.should_rise ? "fix.improves" : "fix.eases", {from, value}};
     case Remedy::Outcome::other_symptom:
-      return {remedy.other_is_new ? "fix.other-harm" : "fix.harm-remains",
+      return {"fix.other-harm",
               {{"effect", effect},
+               {"figure", remedy.worse_figure},
                {"harm", name(remedy.other_kind)},
                {"amount", amount_message(remedy.other_kind, remedy.other_amount)}}};
     case Remedy::Outcome::postponed:
@@ -83,7 +72,7 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
     case Remedy::Outcome::unfinished:
       return {"fix.unfinished"};
     case Remedy::Outcome::inconclusive:
-      return {"fix.no-test"};
+      return {remedy.avoids_fault ? "fix.avoids-fault" : "fix.no-test"};
     case Remedy::Outcome::already_set:
       return {"fix.in-force"};
     case Remedy::Outcome::rejected:
@@ -104,75 +93,28 @@ std::vector<Message> costs_of(const Remedy& remedy, const std::vector<Message>& 
   return costs;
 }
 
-std::string remedy_text(const Remedy& remedy, const Answer& answer, std::size_t columns) {
-  std::string text = "    " + shortest_set(answer.tree, remedy.change.set) + "\n";
-  if (!remedy.change.prerequisite.empty())
-    text += "    " + say("why.together-with", {{"set", shortest_set(answer.tree, remedy.change.prerequisite)}}) + "\n";
-  text += paragraph(outcome_message(remedy, answer.symptom.kind).text(), 6, columns);
-  for (const std::string& warning : remedy_warnings(remedy)) text += paragraph(warning, 6, columns);
-  return text;
-}
-
-std::string remedies_text(const Answer& answer, std::size_t columns, bool all_changes) {
-  std::vector<const Remedy*> shown = in_order_of_use(answer.remedies);
-  std::erase_if(shown, [](const Remedy* remedy) { return remedy->outcome == Remedy::Outcome::rejected; });
-  if (shown.empty()) return "";
-  // The other outcomes remove the problem at a price, or leave the question open.
-  const bool none_helps = std::all_of(shown.begin(), shown.end(), [](const Remedy* remedy) {
-    return remedy->outcome == Remedy::Outcome::no_help || remedy->outcome == Remedy::Outcome::already_set;
-  });
-  const auto is_hidden = [&](const Remedy* remedy) { return !all_changes && has_no_effect(*remedy); };
-  const std::size_t hidden = std::erase_if(shown, is_hidden);
-  const std::string& metric = answer.symptom.expectation ? answer.symptom.expected : answer.symptom.metric;
-  std::string text = "\n" + paragraph(say(none_helps ? "why.no-fix" : "why.fixes", {{"metric", metric}}), 2, columns);
-  std::string weaker;
-  for (const Remedy* remedy : shown)
-    (remedy->change.tradeoff.empty() ? text : weaker) += remedy_text(*remedy, answer, columns);
-  if (hidden > 0) text += paragraph(say("why.without-effect", {{"count", hidden}}), 4, columns);
-  if (weaker.empty()) return text;
-  if (!shown.front()->change.tradeoff.empty()) text += paragraph(say("why.only-weaker"), 4, columns);
-  return text + paragraph(say("why.weaker"), 2, columns) + weaker;
-}
-
-std::string cause_text(const Answer& answer, std::size_t columns) {
-  std::string text;
-  const auto add = [&](const std::string& sentences) {
-    text += sentences.empty() ? "" : paragraph(sentences, 2, columns);
-  };
-  const Finding& finding = answer.finding;
-  const auto [reasons, rule] = answer.cause_is_open
-                                   ? std::array{reason_sentences(finding_reasons(finding)), std::string{}}
-                                   : answer.cause_paragraphs();
-  add((finding.symptom && !(finding.symptom == answer.headline) ? finding.symptom.sentence() + " " : "") + reasons);
-  if (answer.throughput) add(answer.throughput.text());
-  add(rule);
-  if (answer.start_up) add(answer.start_up.text());
-  if (finding.kind == SymptomKind::failed && answer.total_affected > answer.amount)
-    add(say("why.stored-anyway", {{"count", answer.total_affected - answer.amount}}));
-  if (const Finding& stored = answer.stored_anyway; stored.symptom)
-    add(stored.symptom.sentence() + " " + reason_sentences(finding_reasons(stored)));
-  if (answer.share > finding.amount) add(say("why.largest", {{"share", answer.share}}));
-  if (answer.share > 0 && answer.share < answer.total_affected)
-    add(say("why.share", {{"share", answer.share}, {"all", answer.total_affected}}));
-  return text.empty() ? text : "\n" + text;
-}
-
-// The setting that the reruns have found to be the cause, or the statement that the cause is unknown.
-std::string late_cause_text(const Answer& answer, std::size_t columns) {
-  const Explanation& explanation = answer.finding.explanation;
-  const auto [reasons, conclusion] = answer.cause_paragraphs();
-  std::string text = "\n";
-  if (explanation.cause != Cause::unknown)
-    text += paragraph(reason_sentences({explanation.steps.back().clause}), 2, columns);
-  if (explanation.steps.empty()) text += paragraph(reasons, 2, columns);
-  return conclusion.empty() ? text : text + paragraph(conclusion, 2, columns);
+// The lines of the answer's events that its causes do not replace: a few faults and reactions, without their reasons.
+std::vector<const StoryLine*> short_events(const Answer& answer) {
+  constexpr std::size_t kMostEvents = 4;
+  const bool has_history = has_record_history(answer.symptom.kind);
+  if (!answer.record_events.empty() || (!answer.causes.empty() && !has_history)) return {};
+  std::vector<const StoryLine*> lines;
+  bool has_reaction = false;
+  for (const StoryLine& line : answer.story) {
+    // A line with a finding states a part of the harm.
+    if (!line.findings.empty() || line.minor || lines.size() == kMostEvents) continue;
+    lines.push_back(&line);
+    has_reaction = has_reaction || line.kind != StoryKind::fault;
+  }
+  if (!has_reaction) lines.clear();
+  return lines;
 }
 
 }  // namespace
 
 Message outcome_message(const Remedy& remedy, SymptomKind kind, const std::vector<Message>& figures) {
   Message outcome = outcome_of(remedy, kind);
-  if (Message gain = remedy.rebalance_gain; gain && remedy.outcome == Remedy::Outcome::no_help) {
+  if (Message gain = remedy.other_gain; gain && remedy.outcome == Remedy::Outcome::no_help) {
     gain.set({"outcome", outcome});
     outcome = std::move(gain);
   }
@@ -183,10 +125,10 @@ Message outcome_message(const Remedy& remedy, SymptomKind kind, const std::vecto
 
 std::vector<std::string> remedy_warnings(const Remedy& remedy) {
   std::vector<std::string> warnings;
-  if (!is_useful(remedy) && remedy.outcome != Remedy::Outcome::other_symptom) return warnings;
+  if (!is_useful(remedy)) return warnings;
   if (!remedy.costs.empty()) warnings.push_back(Message{"fix.costs", {{"costs", remedy.costs}}}.sentence());
   for (const std::string_view risk : remedy.change.risks)
-    warnings.push_back(Message{"why.rule", {{"rule", Message{risk}}}}.sentence());
+    warnings.push_back(Message{"fix.risk", {{"risk", Message{risk}}}}.sentence());
   return warnings;
 }
 
@@ -208,61 +150,157 @@ std::vector<const Remedy*> in_order_of_use(const std::vector<Remedy>& remedies) 
   return ordered;
 }
 
-Message fault_window_message(const FaultWindow& fault_window) {
-  return {fault_window.always ? "why.danger" : "why.danger-sometimes",
-          {{"fault", fault_window.fault},
-           {"from", fault_window.from},
-           {"to", fault_window.to},
-           {"at", fault_window.original_time},
-           {"limit", (fault_window.open_start && fault_window.from > kStart) || fault_window.open_end
-                         ? Message{"why.danger-limit"}
-                         : Message{}}}};
+std::string AnswerText::paragraph(const std::string& text, std::size_t indent) const {
+  std::string out;
+  for (const std::string& line : wrap(text, columns_ - indent)) out += std::string(indent, ' ') + line + "\n";
+  return out;
 }
 
-std::string answer_text(const Answer& answer, std::size_t columns, bool all_changes) {
-  return explanation_text(answer, columns) + reruns_text(answer, columns, all_changes);
+// A paragraph with the time in its left margin.
+std::string AnswerText::timed_line(Instant at, const std::string& text) const {
+  constexpr std::size_t kClockWidth = 10;
+  std::string out;
+  const std::string clock = pad_left(clock_text(at), kClockWidth);
+  for (const std::string& line : wrap(text, columns_ - kClockWidth - 2))
+    out += (out.empty() ? clock : std::string(kClockWidth, ' ')) + "  " + line + "\n";
+  return out;
 }
 
-std::string explanation_text(const Answer& answer, std::size_t columns) {
-  std::string text = answer.absent_problem ? paragraph(answer.absent_problem.text(), 0, columns) : "";
-  if (answer.states_figure && answer.figure) {
-    text += paragraph(figure_message(*answer.figure).text(), 0, columns);
-    if (const Figure figure = answer.figure->figure;
-        amount_text(figure, answer.amount) != amount_text(figure, answer.figure->amount))
-      text += paragraph(say("why.closest"), 2, columns);
+std::string AnswerText::harm() const {
+  std::string text = answer_.absent_problem ? paragraph(answer_.absent_problem.text(), 0) : "";
+  if (answer_.states_figure && answer_.figure) {
+    text += paragraph(figure_message(*answer_.figure).text(), 0);
+    if (const Figure figure = answer_.figure->figure;
+        amount_text(figure, answer_.amount) != amount_text(figure, answer_.figure->amount))
+      text += paragraph(say("why.closest"), 2);
   }
-  text += paragraph(
-      say("why.title",
-          {{"headline", answer.headline}, {"variant", answer.variant}, {"seed", std::to_string(answer.seed)}}),
-      0, columns);
-  text += cause_text(answer, columns);
-  if (!answer.story.empty())
-    text += "\n  " + say(answer.finding.explanation.cause == Cause::unknown ? "why.main-events" : "why.events") + "\n";
-  for (const StoryLine& line : answer.story)
-    text += timed_line(line.at, line.text() + (line.reason() ? "  (" + reason_text(line.reason()) + ")" : ""), columns);
-  if (!answer.record_events.empty())
-    text += "\n  " + say("why.record", {{"record", answer.record}, {"place", answer.place}}) + "\n";
-  for (const RecordEvent& step : answer.record_events) text += timed_line(step.at, step.message.text(), columns);
+  text += paragraph(say("why.title", {{"headline", answer_.headline.sentence()},
+                                      {"variant", answer_.variant},
+                                      {"seed", std::to_string(answer_.seed)}}),
+                    0);
+  if (answer_.harm) text += paragraph(answer_.harm.sentence(), 2);
+  for (const std::string& cause : answer_.causes) text += paragraph(cause, 2);
+  const bool is_only_a_record = !answer_.record_events.empty() && !answer_.finding.symptom;
+  if (answer_.causes.empty() && !is_only_a_record) {
+    const bool has_states = !answer_.waits.empty() && answer_.finding.symptom;
+    const Message unknown{answer_.symptom.expects_more && !answer_.finding.symptom ? "why.less-than-expected"
+                          : has_states                                             ? "why.see-all"
+                                                                                   : "why.unknown"};
+    if (!all_ || !has_states) text += paragraph(unknown.sentence(), 2);
+  }
+  if (answer_.stored_total) text += paragraph(answer_.stored_total.sentence(), 2);
+  if (answer_.throughput) text += paragraph(answer_.throughput.text(), 2);
+  if (answer_.start_up) text += paragraph(answer_.start_up.text(), 2);
+  if (all_ && answer_.finding.explanation.cause != Cause::unknown) text += paragraph(answer_.cause_paragraphs()[1], 2);
   return text;
 }
 
-std::string reruns_text(const Answer& answer, std::size_t columns, bool all_changes) {
-  std::string text = answer.blame.statements.empty() ? "" : "\n";
-  if (answer.cause_is_open) text = late_cause_text(answer, columns);
-  for (const Message& statement : answer.blame.statements) text += paragraph(statement.text(), 2, columns);
-  text += remedies_text(answer, columns, all_changes);
-  std::vector<Message> notes;
-  if (answer.from_journal) notes.push_back({"why.journal.not-tried"});
-  if (answer.fault_window) notes.push_back(fault_window_message(*answer.fault_window));
-  if (answer.left_out > Duration{}) notes.push_back({"why.focused", {{"time", answer.left_out}}});
-  if (answer.shortened_to > 0) notes.push_back({"why.shortened", {{"seeds", answer.shortened_to + 1}}});
-  for (const OtherProblem& other : answer.other_problems) notes.push_back(other.note);
-  if (!answer.unaffected_variants.empty())
-    notes.push_back({"why.other-variants", {{"variants", answer.unaffected_variants}}});
-  notes.insert(notes.end(), answer.milder_variants.begin(), answer.milder_variants.end());
-  if (!notes.empty()) text += "\n";
-  for (const Message& note : notes) text += paragraph(note.text(), 2, columns);
+std::string AnswerText::evidence() const {
+  std::string reruns = answer_.measure ? answer_.measure.text() + " " : "";
+  for (const Message& statement : answer_.blame.statements) reruns += statement.text() + " ";
+  return paragraph(reruns, 2) + (all_ ? observations() : "") + events() + record();
+}
+
+std::string AnswerText::observations() const {
+  std::string text;
+  if (answer_.finding.symptom && has_record_history(answer_.finding.kind))
+    text += "\n" + say("why.history") + "\n" + paragraph(answer_.finding.symptom.sentence(), 2) +
+            paragraph(answer_.cause_paragraphs()[0], 4);
+  if (!answer_.waits.empty()) text += "\n" + say("why.waits") + "\n";
+  for (const ObservedWait& wait : answer_.waits) {
+    text += paragraph(wait.statement.sentence(), 2);
+    for (const Message& state : wait.states) text += paragraph(reason_sentences({state}), 4);
+  }
   return text;
+}
+
+std::string AnswerText::events() const {
+  std::string text;
+  if (all_)
+    for (const StoryLine& line : answer_.story)
+      text += timed_line(line.at, line.text() + (line.reason() ? "  (" + reason_text(line.reason()) + ")" : ""));
+  else
+    for (const StoryLine* line : short_events(answer_)) text += timed_line(line->at, line->text());
+  if (text.empty()) return text;
+  return "\n" + say(answer_.finding.explanation.cause == Cause::unknown ? "why.main-events" : "why.events") + "\n" +
+         text;
+}
+
+// A record that the user has named gets its whole history.
+std::string AnswerText::record() const {
+  if (answer_.record_events.empty()) return "";
+  std::string text = "\n" + say("why.record", {{"record", answer_.record}, {"place", answer_.place}}) + "\n";
+  for (const RecordEvent& step : answer_.record_events)
+    if (all_ || answer_.names_record || !step.is_minor) text += timed_line(step.at, step.message.text());
+  return text;
+}
+
+std::string AnswerText::heading() { return std::exchange(has_heading_, true) ? "" : "\n" + say("why.fixes") + "\n"; }
+
+std::string AnswerText::change(const Remedy& remedy) {
+  const bool is_weaker = !remedy.change.tradeoff.empty();
+  if (!all_ && (has_no_effect(remedy) || (is_weaker && !is_useful(remedy)))) {
+    hidden_ += remedy.outcome == Remedy::Outcome::already_set ? 0 : 1;
+    return "";
+  }
+  std::string sets = shortest_set(answer_.tree, remedy.change.set);
+  if (!remedy.change.prerequisite.empty()) {
+    const std::string second = shortest_set(answer_.tree, remedy.change.prerequisite);
+    sets = (sets + second).find(' ') == std::string::npos ? sets + " " + second
+                                                          : say("why.two-sets", {{"set", sets}, {"with", second}});
+  }
+  const std::string outcome = outcome_message(remedy, answer_.symptom.kind).text();
+  ++shown_;
+  std::string text = heading() + "  " + sets + "\n";
+  text += paragraph(is_weaker && is_useful(remedy) ? say("why.weaker", {{"outcome", outcome}}) : outcome, 4);
+  if (is_weaker && !all_) return text;
+  for (const std::string& warning : remedy_warnings(remedy)) text += paragraph(warning, 4);
+  return text;
+}
+
+std::string AnswerText::changes(const std::vector<Remedy>& remedies) {
+  std::string text;
+  for (const Remedy* remedy : in_order_of_use(remedies))
+    if (remedy->outcome != Remedy::Outcome::rejected) text += change(*remedy);
+  return text;
+}
+
+std::string AnswerText::end() {
+  std::string text;
+  if (hidden_ > 0) {
+    text = heading();
+    text += paragraph(say(shown_ > 0 ? "why.other-without-effect" : "why.without-effect", {{"count", hidden_}}), 2);
+  }
+  return text + notes();
+}
+
+std::string AnswerText::notes() const {
+  std::string text;
+  const Explanation& explanation = answer_.finding.explanation;
+  if (explanation.cause == Cause::setting_of_its_own)
+    text += paragraph(reason_sentences({explanation.steps.back().clause}), 0);
+  if (answer_.from_journal) text += paragraph(say("why.journal.not-tried"), 0);
+  if (answer_.left_out > Duration{}) text += paragraph(say("why.focused", {{"time", answer_.left_out}}), 0);
+  if (answer_.is_shortened) text += paragraph(say("why.shortened"), 0);
+  if (!answer_.unaffected_variants.empty())
+    text += paragraph(say("why.other-variants", {{"variants", answer_.unaffected_variants}}), 0);
+  // Without a cause of its own, a failed expectation often follows from another problem.
+  const bool has_notes = all_ || (answer_.symptom.expectation && !answer_.finding.symptom);
+  std::vector<std::string> subjects;
+  for (const OtherProblem& other : answer_.other_problems)
+    if (has_notes)
+      text += paragraph(other.note.text(), 0);
+    else if (other.has_subject)
+      subjects.push_back("'" + std::string{subject_to_ask(other.problem)} + "'");
+  if (!subjects.empty()) text += paragraph(say("why.other-problems", {{"subjects", subjects}}), 0);
+  return text.empty() ? text : "\n" + text;
+}
+
+std::string answer_text(const Answer& answer, std::size_t columns) {
+  AnswerText parts{answer, columns, true};
+  std::string text = parts.harm() + parts.evidence();
+  text += parts.changes(answer.remedies);
+  return text + parts.end();
 }
 
 }  // namespace kafkasim::sim

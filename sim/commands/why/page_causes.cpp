@@ -76,7 +76,7 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
     if (offered.size() == kMostTries || !offered.insert(change.set).second) continue;
     std::string risks;
     for (const std::string_view risk : change.risks)
-      risks += Message{"why.rule", {{"rule", Message{risk}}}}.sentence() + " ";
+      risks += Message{"fix.risk", {{"risk", Message{risk}}}}.sentence() + " ";
     const std::string with = change.prerequisite.empty() ? change.conflicts.removal() : change.prerequisite;
     json.record({{"set", change.set}, {"with", with}, {"risks", risks}});
   }

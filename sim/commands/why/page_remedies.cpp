@@ -4,7 +4,7 @@
 
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/whatif/rerun_metric.hpp"
-#include "sim/commands/why/answer.hpp"
+#include "sim/commands/why/answer_text.hpp"
 #include "sim/commands/why/page_causes.hpp"
 #include "sim/commands/why/remedy_search.hpp"
 #include "sim/common/util/json_writer.hpp"
@@ -20,16 +20,19 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     Answer answer = explain(result, reported);
     const Symptom symptom = with_metric(*scenario, result, answer.symptom);
     const SymptomKind kind = symptom.kind;
-    const Remedies found =
-        symptom.metric.empty() ? Remedies{} : find_remedies(plan, result, symptom, *scenario, answer.finding);
-    const std::vector<std::string>& needed = found.blame.needed;
+    std::vector<Remedy> remedies;
+    std::vector<std::string> needed;
+    if (!symptom.metric.empty()) {
+      needed = test_blame(plan, *scenario, result, symptom, answer.finding).needed;
+      remedies = find_remedies(plan, result, symptom, *scenario, answer.finding);
+    }
     json.begin_object();
     json.field("harm",
                kind == SymptomKind::passed ? "skipped" : subject_name(symptom));  // the same name as in page_causes()
     json.field("of", symptom.client);
     json.field("metric", symptom.metric);
     json.key("changes").begin_array();
-    for (const Remedy* listed : in_order_of_use(found.remedies)) {
+    for (const Remedy* listed : in_order_of_use(remedies)) {
       const Remedy& remedy = *listed;
       if (remedy.outcome == Remedy::Outcome::rejected) continue;
       json.begin_object();
@@ -43,11 +46,6 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     json.end_array();
     json.field("confirmed", answer.finding.explanation.cause != Cause::unknown);
     json.key("needs").list(needed, [&](const std::string& entry) { json.string(entry); });
-    const bool has_time = severity_of(kind) != SymptomSeverity::delay && answer.finding.to != kNever;
-    const std::optional<FaultWindow> fault_window =
-        has_time && !needed.empty() ? find_fault_window(plan, result, symptom, needed, answer.finding.to)
-                                    : std::nullopt;
-    json.field("danger", fault_window ? fault_window_message(*fault_window).text() : "");
     json.end_object();
   }
   json.end_array();

@@ -82,7 +82,7 @@ void RecordTracer::on(const World& world, HostIndex host_index, const BatchClose
 
 void RecordTracer::on(const World&, HostIndex, const BatchSent& note) {
   if (!is_traced_batch(note.payload)) return;
-  add({note.attempt == 0 ? "journey.sent" : "journey.retried", {{"broker", note.broker.value()}}});
+  add_minor({note.attempt == 0 ? "journey.sent" : "journey.retried", {{"broker", note.broker.value()}}});
 }
 
 void RecordTracer::on(const World& world, HostIndex host_index, const BatchAcked& note) {
@@ -94,7 +94,7 @@ void RecordTracer::on(const World& world, HostIndex host_index, const BatchAcked
 void RecordTracer::on(const World&, HostIndex, const BatchError& note) {
   if (!is_traced_batch(note.payload)) return;
   const char* retry = note.error == ErrorCode::MESSAGE_TOO_LARGE ? "journey.split" : "journey.retriable-error";
-  add({note.retried ? retry : "journey.error", {{"error", name(note.error)}}});
+  add_minor({note.retried ? retry : "journey.error", {{"error", name(note.error)}}});
 }
 
 void RecordTracer::on(const World& world, HostIndex host_index, const BatchFailed& note) {
@@ -117,6 +117,10 @@ void RecordTracer::on(const World& world, HostIndex host_index, const LogAppende
     const std::int64_t offset = note.from.value() + delta_;
     const bool again = stored_.contains(host_index);
     stored_[host_index] = offset;
+    const core::Log* log = View{world}.log(partition_, world.hosts[host_index].node);
+    if (const Batch* batch = log == nullptr ? nullptr : log->batch_at(Offset{offset});
+        batch != nullptr && batch->payload == payload_)
+      id_ = View{world}.history().identify(*batch, static_cast<std::int32_t>(delta_), 1).front().id;
     place_ = View{world}.names().name(partition_) + "@" + std::to_string(offset);
     add({again ? "journey.appended-again" : "journey.appended",
          {{"broker", host_name(world, host_index)}, {"place", place_}}});
@@ -127,7 +131,7 @@ void RecordTracer::on(const World& world, HostIndex host_index, const LogAppende
   for (const auto& [holder, offset] : stored_)
     if (BrokerId{world.hosts[holder].node} == leader_ && offset >= note.from.value() && offset < note.to.value()) {
       stored_[host_index] = offset;
-      add({"journey.replicated", {{"broker", host_name(world, host_index)}}});
+      add_minor({"journey.replicated", {{"broker", host_name(world, host_index)}}});
       return;
     }
 }
@@ -210,6 +214,7 @@ void RecordTracer::check_deliveries(const World& world) {
     if (consumed_.contains(name)) continue;
     const auto found = group.partitions.find(partition_);
     if (found == group.partitions.end() || !found->second.handed_out.contains(stored_.at(leader->index))) continue;
+    if (id_ && !group.records_like(found->second, *id_).delivered.contains(*id_)) continue;
     consumed_.insert(name);
     add({"journey.delivered", {{"group", name}}});
   }
@@ -227,9 +232,7 @@ void OffsetSearch::noted(const World& world, HostIndex host_index, const Note& n
   const auto batch = in_flight_.find(stored->payload);
   if (batch == in_flight_.end()) return;
   each_part(batch->second.second, static_cast<std::int32_t>(offset_ - stored->from.value()), 1,
-            [&](const RecordRun& run) {
-              found_ = RecordName{world.hosts[batch->second.first].name, run.first};
-            });
+            [&](const RecordRun& run) { found_ = RecordName{world.hosts[batch->second.first].name, run.first}; });
 }
 
 }  // namespace kafkasim::sim

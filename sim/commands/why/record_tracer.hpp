@@ -12,6 +12,7 @@
 #include "core/base/ids.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/common/text/message.hpp"
+#include "sim/run/history/deliveries/record_id.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/observer.hpp"
 
@@ -31,7 +32,8 @@ struct RecordEvent {
   Instant at{};
   std::uint64_t event = 0;
   Message message;
-  bool is_call = false;  // the application passes the record to its producer
+  bool is_call = false;   // the application passes the record to its producer
+  bool is_minor = false;  // an attempt or a copy, which a short history leaves out
 };
 
 /// Observes a run and collects the events that concern one record.
@@ -47,6 +49,7 @@ class RecordTracer : public EventObserver {
 
  private:
   void add(Message message) { steps_.push_back({now_, event_, std::move(message)}); }
+  void add_minor(Message message) { steps_.push_back({now_, event_, std::move(message), false, true}); }
   void on(const World& world, HostIndex host_index, const BatchClosed& note);
   void on(const World& world, HostIndex host_index, const BatchSent& note);
   void on(const World& world, HostIndex host_index, const BatchAcked& note);
@@ -69,13 +72,14 @@ class RecordTracer : public EventObserver {
   std::vector<RecordEvent> steps_;
   std::string place_;
   std::optional<PayloadId> payload_;
+  std::optional<RecordId> id_;  // by which the history tells it from another record at the same offset
   TopicPartition partition_{};
-  std::int64_t delta_ = 0;                    // the record's offset delta in its batch
-  IdMap<HostIndex, std::int64_t> stored_;     // the record's offset on each broker that has it
-  BrokerId leader_;                           // according to the controller
-  std::set<std::string> consumed_;            // groups that have received or skipped the record
-  std::set<std::string> rewound_;  // groups that have since moved their position back to or before the record
-  bool ended_ = false;             // whether the record's transaction has ended
+  std::int64_t delta_ = 0;                 // the record's offset delta in its batch
+  IdMap<HostIndex, std::int64_t> stored_;  // the record's offset on each broker that has it
+  BrokerId leader_;                        // according to the controller
+  std::set<std::string> consumed_;         // groups that have received or skipped the record
+  std::set<std::string> rewound_;          // groups that have since moved their position back to or before the record
+  bool ended_ = false;                     // whether the record's transaction has ended
   Instant now_ = kStart;
   std::uint64_t event_ = 0;
 };

@@ -1,12 +1,12 @@
 #include "sim/commands/why/remedy_search.hpp"
 
 #include <algorithm>
-#include <set>
+#include <utility>
 
 #include "core/base/stable_order.hpp"
+#include "sim/commands/whatif/fix_table.hpp"
 #include "sim/commands/whatif/non_default_settings.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
-#include "sim/commands/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
@@ -19,18 +19,15 @@ bool helps(const Remedy& remedy) {
 
 // A pair of changes is not worth reporting if one of them prevents the symptom alone, unless only the pair also ends
 // the wait of the consumers.
-void drop_needless_pairs(std::vector<Remedy>& remedies) {
-  std::set<std::string> sufficient, complete;
-  for (const Remedy& remedy : remedies) {
-    if (!remedy.change.prerequisite.empty() || !helps(remedy)) continue;
-    sufficient.insert(remedy.change.set);
-    if (!remedy.remaining_wait) complete.insert(remedy.change.set);
-  }
-  std::erase_if(remedies, [&](const Remedy& remedy) {
-    const ConfigChange& change = remedy.change;
-    const std::set<std::string>& as_good = helps(remedy) && !remedy.remaining_wait ? complete : sufficient;
-    return !change.prerequisite.empty() && (as_good.contains(change.set) || as_good.contains(change.prerequisite));
-  });
+bool is_needless_pair(const Remedy& pair, const std::vector<Remedy>& tried) {
+  const ConfigChange& change = pair.change;
+  if (change.prerequisite.empty()) return false;
+  for (const Remedy& single : tried)
+    if (single.change.prerequisite.empty() && helps(single) &&
+        (single.change.set == change.set || single.change.set == change.prerequisite) &&
+        (!single.remaining_wait || !helps(pair) || pair.remaining_wait))
+      return true;
+  return false;
 }
 
 // If a fix is known, a reset is still worth a rerun for a client's limit or timeout that no fix changes.
@@ -48,7 +45,8 @@ std::vector<ConfigChange> other_client_limits(std::vector<ConfigChange> resets, 
 // The pairs of the changes that reduce the measure most. Two changes of one setting are no pair.
 std::vector<ConfigChange> pairs_of(std::vector<Remedy> tried, std::size_t most) {
   std::erase_if(tried, [](const Remedy& remedy) {
-    return remedy.outcome != Remedy::Outcome::no_help || remedy.is_worse || !remedy.change.prerequisite.empty();
+    return remedy.outcome != Remedy::Outcome::no_help || remedy.is_worse || remedy.only_fetches ||
+           !remedy.change.prerequisite.empty();
   });
   stable_order(tried, [](const Remedy& a, const Remedy& b) { return a.remaining < b.remaining; });
   const auto path_of = [](const Remedy& remedy) { return remedy.change.set.substr(0, remedy.change.set.find('=')); };
@@ -63,53 +61,110 @@ std::vector<ConfigChange> pairs_of(std::vector<Remedy> tried, std::size_t most) 
   return pairs;
 }
 
+class RemedySearch {
+ public:
+  RemedySearch(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
+               const RemedyListener& listener)
+      : plan_{plan}, before_{before}, symptom_{symptom}, scenario_{scenario}, listener_{listener} {}
+
+  std::vector<Remedy> run(Finding& finding) {
+    const std::vector<ConfigChange> own = candidates(finding);
+    test(own, Report::all);
+    for (const Finding& wait : symptom_.waits)
+      if (!has_fix(ChangePriority::first)) test(candidates(wait), Report::fixes);
+    for (const Cause cause : finding.explanation.lesser_causes) {
+      Finding lesser = finding;
+      lesser.explanation.cause = cause;
+      if (!has_fix(ChangePriority::usual)) test(candidates(lesser), Report::fixes);
+    }
+    const std::size_t first_reset = reported_.size();
+    if (!has_fix(ChangePriority::usual)) test(resets_to_defaults(symptom_, scenario_), Report::fixes);
+    if (reported_.size() > first_reset && finding.explanation.cause == Cause::unknown)
+      finding.explanation.append(cause_of_setting(reported_[first_reset], scenario_));
+    if (!has_fix(ChangePriority::usual))
+      test(with_needed_removals(plan_, applicable_changes(usual_rows(symptom_.kind), finding, symptom_, scenario_)),
+           Report::gains);
+    if (!has_fix(ChangePriority::first))
+      test(other_client_limits(resets_to_defaults(symptom_, scenario_), reported_), Report::fixes);
+    if (!has_fix(ChangePriority::last)) test(pairs_of(tried_, 6), Report::fixes);
+    test(own, Report::weaker);
+    return std::move(reported_);
+  }
+
+ private:
+  // The results that are worth reporting.
+  enum class Report : std::uint8_t {
+    all,
+    weaker,  // all, of the changes that weaken a guarantee; the other values leave these changes out
+    gains,   // all but those that make something worse, because nothing in the run suggests these changes
+    fixes    // those that help with most seeds
+  };
+
+  std::vector<ConfigChange> candidates(const Finding& finding) const {
+    return with_needed_removals(plan_, candidate_changes(finding, symptom_, scenario_));
+  }
+
+  // A search with few runs is content with any fix.
+  bool has_fix(ChangePriority lowest) const {
+    const bool is_short = plan_.budget != nullptr && plan_.budget->has_shortened;
+    for (const Remedy& remedy : reported_)
+      if (helps(remedy) && (is_short || remedy.change.priority <= lowest)) return true;
+    return false;
+  }
+
+  bool was_tried(const ConfigChange& change) const {
+    for (const Remedy& known : tried_)
+      if (known.change.set == change.set && known.change.prerequisite == change.prerequisite) return true;
+    return false;
+  }
+
+  // Tests the changes in batches, those that correct the design first. The listener gets each batch, so a batch is
+  // about as long as a user waits for the next line.
+  void test(const std::vector<ConfigChange>& changes, Report report) {
+    constexpr std::int64_t kWorkOfBatch = 250'000;
+    const std::size_t batch_size =
+        plan_.budget == nullptr ? changes.size()
+                                : static_cast<std::size_t>(std::max<std::int64_t>(2, kWorkOfBatch / work_of(before_)));
+    std::vector<ConfigChange> batch;
+    for (const ChangePriority priority : {ChangePriority::first, ChangePriority::usual, ChangePriority::last})
+      for (const ConfigChange& change : changes) {
+        if (change.priority != priority || change.tradeoff.empty() == (report == Report::weaker) || was_tried(change))
+          continue;
+        if (plan_.affordable(batch.size() + 1, before_) > batch.size()) batch.push_back(change);
+        if (batch.size() == batch_size) test_batch(std::exchange(batch, {}), report);
+      }
+    if (!batch.empty()) test_batch(batch, report);
+  }
+
+  void test_batch(const std::vector<ConfigChange>& changes, Report report) {
+    const std::vector<Remedy> results = try_changes(plan_, before_, symptom_, changes, seeds_);
+    for (const Remedy& remedy : results) tried_.push_back(remedy);
+    std::vector<Remedy> news;
+    for (const Remedy& remedy : results) {
+      const bool is_fix = helps(remedy) && !remedy.helps_by_chance();
+      const bool is_harmless = remedy.outcome <= Remedy::Outcome::no_help && !remedy.is_worse;
+      const bool is_wanted = report == Report::fixes ? is_fix : report != Report::gains || is_harmless;
+      if (!is_wanted || is_needless_pair(remedy, tried_)) continue;
+      news.push_back(remedy);
+      reported_.push_back(remedy);
+    }
+    if (listener_) listener_(news);
+  }
+
+  const WhatIfPlan& plan_;
+  const Result& before_;
+  const Symptom& symptom_;
+  const Scenario& scenario_;
+  const RemedyListener& listener_;
+  AffectedSeeds seeds_;
+  std::vector<Remedy> tried_, reported_;
+};
+
 }  // namespace
 
-Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
-                       Finding& finding) {
-  Remedies found;
-  const auto candidates = [&](const Finding& of) {
-    return with_needed_removals(plan, candidate_changes(of, symptom, scenario));
-  };
-  found.remedies = try_changes(plan, before, symptom, candidates(finding));
-  found.blame = test_blame(plan, scenario, before, symptom, finding);
-  std::vector<Remedy> tried = found.remedies;
-  const auto has_fix = [&](ChangePriority lowest) {
-    return std::any_of(found.remedies.begin(), found.remedies.end(), [&](const Remedy& remedy) {
-      return helps(remedy) && (plan.shortened || remedy.change.priority <= lowest);
-    });
-  };
-  // Of the further changes, only those that help with most seeds are worth reporting.
-  const auto try_further = [&](std::vector<ConfigChange> changes) {
-    std::erase_if(changes, [&](const ConfigChange& change) {
-      return !change.tradeoff.empty() || std::any_of(tried.begin(), tried.end(), [&](const Remedy& known) {
-        return known.change.set == change.set && known.change.prerequisite == change.prerequisite;
-      });
-    });
-    const std::size_t known = found.remedies.size();
-    for (const Remedy& remedy : try_changes(plan, before, symptom, changes)) {
-      tried.push_back(remedy);
-      if (helps(remedy) && !remedy.helps_by_chance()) found.remedies.push_back(remedy);
-    }
-    return found.remedies.size() > known;
-  };
-  for (const Finding& wait : symptom.waits)
-    if (!has_fix(ChangePriority::first)) try_further(candidates(wait));
-  for (const Cause cause : finding.explanation.lesser_causes) {
-    Finding lesser = finding;
-    lesser.explanation.cause = cause;
-    if (!has_fix(ChangePriority::usual)) try_further(candidates(lesser));
-  }
-  const std::size_t first_reset = found.remedies.size();
-  if (!has_fix(ChangePriority::usual) && try_further(resets_to_defaults(symptom, scenario)) &&
-      finding.explanation.cause == Cause::unknown)
-    finding.explanation.append(cause_of_setting(found.remedies[first_reset], scenario));
-  if (!has_fix(ChangePriority::first))
-    try_further(other_client_limits(resets_to_defaults(symptom, scenario), found.remedies));
-  std::erase_if(tried, [](const Remedy& remedy) { return !remedy.change.tradeoff.empty(); });
-  if (!has_fix(ChangePriority::last)) try_further(pairs_of(tried, plan.shortened ? 1 : 6));
-  drop_needless_pairs(found.remedies);
-  return found;
+std::vector<Remedy> find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
+                                  const Scenario& scenario, Finding& finding, const RemedyListener& listener) {
+  return RemedySearch{plan, before, symptom, scenario, listener}.run(finding);
 }
 
 }  // namespace kafkasim::sim

@@ -11,6 +11,7 @@
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/key_search.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/verbs/verbs.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -259,9 +260,27 @@ std::vector<std::string> paths_in_applications(const Node& root, std::string_vie
   return paths;
 }
 
+/// Appends an entry with only its id if the path is timeline.ID, no entry has that id, and the value has a verb.
+void add_timeline_entry(Node& root, std::string_view path, const Node& value, const Place& place) {
+  constexpr std::string_view kSection = "timeline.";
+  Node* timeline = root.find("timeline");
+  if (!path.starts_with(kSection) || timeline == nullptr || !timeline->is_list()) return;
+  const std::string_view id = path.substr(kSection.size());
+  bool has_verb = false;
+  for (const Field& field : value.fields) has_verb = has_verb || find_verb(field.key) != nullptr;
+  if (!has_verb || id.find('.') != std::string_view::npos || entry_with_id(*timeline, id) != nullptr) return;
+  Node& entry = timeline->items.emplace_back();
+  entry.kind = Node::Kind::map;
+  entry.place = place;
+  Node& name = child(entry, "id", place);
+  name.kind = Node::Kind::text;
+  name.text = id;
+}
+
 }  // namespace
 
 void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const Node& value, const Place& place) {
+  add_timeline_entry(root, path, value, place);
   const std::optional<Step> found = follow_path(diagnostics, root, path, place);
   if (!found) return;
   const Step& step = *found;

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/commands/runner/recorded_run.hpp"
-#include "sim/commands/why/answer.hpp"
+#include "sim/commands/why/answer_text.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/scenario/reader/reader.hpp"

@@ -82,11 +82,18 @@ TEST_CASE("why and explore end when a what-if run changes the course of a script
 }
 
 TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
-  for (const auto& [events, extra_seeds] : {std::pair{200'000U, 4U}, {200'001U, 2U}, {400'000U, 2U}, {400'001U, 1U}}) {
+  for (const auto& [events, extra_seeds] : {std::pair{20'000U, 4U}, {150'000U, 2U}, {2'000'000U, 0U}}) {
+    Result run;
+    run.events = events;
     WhatIfPlan plan;
-    shorten_search(plan, events);
+    SearchBudget budget;
+    limit_search(plan, budget, 0, run);
     CHECK(plan.extra_seeds == extra_seeds);
-    CHECK(plan.shortened == (extra_seeds < 4));
+    CHECK(budget.has_shortened == (extra_seeds < 4));
+    CHECK(plan.affordable(3, run) == 3);
+    budget.spent = budget.total;
+    CHECK(plan.affordable(3, run) == 0);
+    CHECK(budget.has_shortened);
   }
 }
 

@@ -88,6 +88,15 @@ TEST_CASE("--set outranks variants, later ones earlier ones, --seed everything",
   CHECK(load({"seed=9"}, 11).scenarios[0].seed == 11);
 }
 
+TEST_CASE("--set appends a timeline entry that has a new id and a verb", "[scenario]") {
+  const Loaded loaded = load({"timeline.later={ at: 9s, freeze: broker 2 }", "timeline.later.for=2s"});
+  REQUIRE(loaded.scenarios.size() == 3);
+  REQUIRE(loaded.scenarios[0].timeline.size() == 2);
+  CHECK(loaded.scenarios[0].timeline[1].id == "later");
+  CHECK(loaded.scenarios[0].timeline[1].lasts == DurationRange{2s, 2s});
+  CHECK(load({"timeline.kil={ at: 9s }"}).scenarios.empty());
+}
+
 TEST_CASE("values of --set are read like those of a file", "[scenario]") {
   const Loaded loaded = load({"cluster.network.latency=lognormal(1ms, p99 4ms)", "name=a: b"});
   CHECK(loaded.scenarios.empty());

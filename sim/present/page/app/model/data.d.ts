@@ -61,7 +61,7 @@ interface Finding {
   harm: string; cause: string; of: string; from: number; text: string; why: string;
 }
 /** The outcomes of single changes for one problem. */
-interface WhatIfResult { harm: string; of: string; changes: { set: string; with?: string; helps: boolean; says: string; warnings?: string[] }[]; confirmed: boolean; needs: string[]; danger: string }
+interface WhatIfResult { harm: string; of: string; changes: { set: string; with?: string; helps: boolean; says: string; warnings?: string[] }[]; confirmed: boolean; needs: string[] }
 interface Counts {
   sent: number; acked: number; failed: number; lost: number; duplicated: number; reordered: number;
   reordered_by_key: number; split_keys: number;

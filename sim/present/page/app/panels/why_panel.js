@@ -139,7 +139,6 @@ export class WhyPanel {
         if (prerequisite) make(line, "small", "", `together with ${shortSetting(prerequisite)}`);
         for (const text of [says, ...warnings || []]) make(line, "small", "", text.replace(/->/g, "→"));
       }
-      if (whatIf.danger) make(root, "p", "rest", whatIf.danger);
       return;
     }
     const { tryChange } = callbacks;
