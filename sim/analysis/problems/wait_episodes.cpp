@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problems.hpp"
 #include "sim/record/result/incident.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -121,22 +122,25 @@ void add_short_episodes(const Result& result, Problem& problem) {
   constexpr std::size_t kMostEpisodes = 3;
   const std::vector<Finding>& findings = findings_of(result, problem);
   const bool has_episodes = problem.figure == Figure::outage || problem.figure == Figure::pause;
+  std::vector<std::size_t> by_length;
   for (const ProblemPart& part : problem.parts)
-    for (const std::size_t index : part.findings) {
-      const Finding& finding = findings[index];
-      if (!problem.short_parts.empty() && (!has_episodes || finding.weight == 0 || Duration{finding.amount} < 1s))
-        continue;
-      auto episode = problem.short_parts.begin();
-      while (episode != problem.short_parts.end() && !belongs_to(finding, *episode, findings)) ++episode;
-      if (episode == problem.short_parts.end() && problem.short_parts.size() == kMostEpisodes) --episode;
-      if (episode != problem.short_parts.end())
-        episode->findings.push_back(index);
-      else
-        problem.short_parts.push_back({problem.short_parts.empty() ? problem.total : finding.amount,
-                                       {index},
-                                       short_causes(finding),
-                                       {finding.from, finding.to}});
-    }
+    by_length.insert(by_length.end(), part.findings.begin(), part.findings.end());
+  stable_order(by_length, [&](std::size_t a, std::size_t b) { return findings[a].amount > findings[b].amount; });
+  for (const std::size_t index : by_length) {
+    const Finding& finding = findings[index];
+    if (!problem.short_parts.empty() && (!has_episodes || finding.weight == 0 || Duration{finding.amount} < 1s))
+      continue;
+    auto episode = problem.short_parts.begin();
+    while (episode != problem.short_parts.end() && !belongs_to(finding, *episode, findings)) ++episode;
+    if (episode == problem.short_parts.end() && problem.short_parts.size() == kMostEpisodes) --episode;
+    if (episode != problem.short_parts.end())
+      episode->findings.push_back(index);
+    else
+      problem.short_parts.push_back({problem.short_parts.empty() ? problem.total : finding.amount,
+                                     {index},
+                                     short_causes(finding),
+                                     {finding.from, finding.to}});
+  }
   for (ProblemPart& episode : problem.short_parts) describe_episode(result, problem, episode);
   if (problem.short_parts.empty()) return;
   problem.statement = problem.short_parts.front().statement;

@@ -40,14 +40,22 @@ bool has_broker(const std::vector<BrokerId>& brokers, BrokerId id) {
   return std::count(brokers.begin(), brokers.end(), id) > 0;
 }
 
-// The first change from `at` on that takes the leadership from a broker, or else its place in the ISR.
+// The change that takes the leadership from a broker, or else its place in the ISR, by the end of the wait. It can be
+// a little before the sample, because the brokers learn of it later.
 const PartitionFact* removal_of(Chain chain, TopicPartition tp, HostIndex host, bool as_leader) {
   const BrokerId broker = chain.analyzer.index.host_fact(host).broker;
-  for (const PartitionFact& fact : chain.analyzer.index.partition_facts(tp).changes)
-    if (const PartitionRegistration& after = fact.change.after;
-        fact.stamp.at >= chain.at && (as_leader ? after.leader != broker : !has_broker(after.isr, broker)))
-      return fact.stamp.at <= later(chain.until, 1s) ? &fact : nullptr;
-  return nullptr;
+  const auto has_role = [&](const PartitionRegistration& state) {
+    return as_leader ? state.leader == broker : has_broker(state.isr, broker);
+  };
+  const PartitionFact* removal = nullptr;
+  for (const PartitionFact& fact : chain.analyzer.index.partition_facts(tp).changes) {
+    if (fact.stamp.at > later(chain.until, 1s) || (removal != nullptr && fact.stamp.at > chain.at)) break;
+    if (has_role(fact.change.after))
+      removal = nullptr;
+    else if (has_role(fact.change.before))
+      removal = &fact;
+  }
+  return removal;
 }
 
 // --- Partitions
@@ -216,7 +224,6 @@ ListedCause failed_follower(Chain chain) {
   const PartitionFact* removal = removal_of(chain, wait->partition, wait->peer, false);
   const MessageArgument state{"condition", condition(fault, "cause.from-leader")};
   if (removal != nullptr && removal->stamp.at <= fault.end.at &&
-      !has_broker(removal->change.after.isr, index.host_fact(wait->peer).broker) &&
       removal->change.after.leader == removal->change.before.leader)
     return worded(about(index, "cause.follower", wait->partition, {host, state, {"at", removal->stamp.at}}),
                   wait->partition);
