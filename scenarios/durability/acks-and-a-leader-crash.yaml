@@ -4,10 +4,12 @@
 # keywords: broker failure, leader election, in-sync replicas, producer acknowledgement, fire and forget
 name: A leader crash loses acknowledged records with acks=0 and acks=1, not with acks=all
 about: |
-  acks=0 waits for no response, acks=1 for the leader, and acks=all for all in-sync replicas. The followers stall, and
-  the leader crashes 2 s later. The new leader lacks the records of those 2 s, so acks=0 and acks=1 lose about 4,000.
-  acks=0 also loses what it sends before the new leader is ready. With acks=all those records were never acknowledged,
-  so the producer retries them and nothing is lost. The cost is a longer write outage, by the same 2 s.
+  acks=0 waits for no response, acks=1 for the leader, and acks=all for all in-sync replicas. The followers stall for
+  the last 2 s of the leader, so acks=0 and acks=1 lose about 4,000 records. acks=all has not acknowledged those, so the
+  producer retries them and loses nothing. It costs under 1 ms more than acks=1 before the fault, and 2 s more of write
+  outage. acks=1 has no idempotence, so a retried batch can be written after a later one (44 records with seed 1). The
+  records of the outage arrive together, which causes the lag and the longest time until processing. The committed lag
+  is higher, because the group commits only every 5 s.
 start: warm
 duration: 30s
 topics:

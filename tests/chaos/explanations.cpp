@@ -62,7 +62,7 @@ std::optional<Result> analyzed(const ScenarioPtr& scenario, sim::EventObserver* 
   constexpr std::uint64_t kLongestRun = 3'000'000;  // events
   sim::RunWatch watch;
   watch.observer = observer;
-  watch.charts = observer != nullptr;  // check_incidents() reads the flows
+  watch.flows = observer != nullptr;  // check_incidents() reads the flows
   if (corruption().findings != nullptr) watch.edit_findings = corruption().findings;
   watch.go_on = [](std::uint64_t events, Instant /*now*/) { return events < kLongestRun; };
   return sim::run_recorded(scenario, watch);

@@ -85,8 +85,13 @@ struct PrintedSummary {
     if (names.starts_with("each: ")) names.erase(0, names.find(' ') + 1);
     is_folded = is_folded || names.find(" of ") != std::string::npos;
     for (const std::string& name : names.empty() ? std::vector{names} : printed_parts(names, ", "))
-      by_name_[name][label_.substr(0, open)] = fields[1];
+      read_cell(label_.substr(0, open), fields[1], by_name_[name]);
     label_.clear();
+  }
+
+  // The summary has cells such as "0 of 7,000" and "46.6 s (sum 93.7 s, 1 rebalance)".
+  static void read_cell(const std::string& label, const std::string& text, std::map<std::string, std::string>& row) {
+    row[label] = text.substr(0, std::min(text.find(" of "), text.find(" (")));
   }
 
   std::map<std::string, std::map<std::string, std::string>> by_name_;  // by the name in parentheses, and by label
@@ -103,8 +108,8 @@ class PrintedTableCheck {
     if (!all_figures) run(true);
     if (summary.is_folded && !all_figures) return;
     summary.assign_cells(result_, all_figures ? sim::RowLevel::details : sim::RowLevel::table);
-    fixed_rows_are_there(summary, all_figures);
-    for (const sim::Problem& problem : result_.problems) total_is_in_the_table(summary, problem);
+    if (all_figures) fixed_rows_are_there(summary);
+    for (const sim::Problem& problem : result_.problems) total_is_in_the_table(summary, problem, all_figures);
     for (auto& [client, row] : summary.cells)
       for (const Figure figure : kNeedsEntry)
         if (const std::string& cell = row[printed_label(figure)]; is_harm(cell))
@@ -124,7 +129,7 @@ class PrintedTableCheck {
     if (!holds) check_.problems.push_back(violation("table", problem));
   }
 
-  void fixed_rows_are_there(PrintedSummary& summary, bool all_figures) {
+  void fixed_rows_are_there(PrintedSummary& summary) {
     using enum Figure;
     const auto has_rows = [&](const std::string& name, std::initializer_list<Figure> figures) {
       const std::string client = name.substr(0, name.find('/'));
@@ -135,8 +140,7 @@ class PrintedTableCheck {
     for (const auto& [name, figures] : result_.records) {
       if (figures["sent"] == 0) continue;
       has_rows(name, {acked, failed, lost, duplicated, reordered, outage, median_latency});
-      if (all_figures && sim::find_figures(result_.produce_latency, name)->p99 > 0s)
-        has_rows(name, {p99_latency, max_latency});
+      if (sim::find_figures(result_.produce_latency, name)->p99 > 0s) has_rows(name, {p99_latency, max_latency});
     }
     for (const auto& [name, figures] : result_.delivery) {
       has_rows(name, {redelivered, peak_lag, figures.share ? peak_share_lag : peak_committed_lag});
@@ -144,8 +148,8 @@ class PrintedTableCheck {
         has_rows(name, {median_end_to_end, p99_end_to_end, max_end_to_end});
       if (!figures.share) has_rows(name, {rebalances_after_start_up});
       if (!figures.share && sim::find_figures(result_.start_ups, name)->rebalances > 0) has_rows(name, {pause});
-      if (all_figures && figures["delivered"] > 0) has_rows(name, {delivered});
-      if (all_figures && !figures.share && sim::find_figures(result_.lag, name)->with_traffic.value_or(0) > 0)
+      if (figures["delivered"] > 0) has_rows(name, {delivered});
+      if (!figures.share && sim::find_figures(result_.lag, name)->with_traffic.value_or(0) > 0)
         has_rows(name, {committed_lag_at_end_of_load});
     }
     for (const auto& [name, figures] : result_.effects) has_rows(name, {once, twice, missing});
@@ -153,7 +157,7 @@ class PrintedTableCheck {
     for (const auto& [name, figures] : result_.receivers) has_rows(name, {delivered, redelivered, processed});
   }
 
-  void total_is_in_the_table(PrintedSummary& summary, const sim::Problem& problem) {
+  void total_is_in_the_table(PrintedSummary& summary, const sim::Problem& problem, bool all_figures) {
     const std::string statement = problem.statement.text();
     std::int64_t sum = problem.unexplained;
     for (const sim::ProblemPart& part : problem.parts) sum += part.amount;
@@ -161,7 +165,11 @@ class PrintedTableCheck {
       require(sum == problem.total && problem.unexplained >= 0,
               "the parts are " + sim::grouped(sum) + ": " + statement);
     if (problem.figure == Figure::none) return;
-    const std::string cell = summary.cells[problem.client][printed_label(problem.figure)];
+    std::string cell = summary.cells[problem.client][printed_label(problem.figure)];
+    // The summary has one row for equal counts of repeated records, and not every measure of a wait.
+    if (cell.empty() && !all_figures && is_time(problem.kind)) return;
+    if (cell.empty() && !all_figures && problem.figure == Figure::redelivered)
+      cell = summary.cells[problem.client][printed_label(Figure::processed_again)];
     const std::string total =
         is_time(problem.kind) ? sim::short_duration(Duration{problem.total}) : sim::grouped(problem.total);
     require(cell == total || is_shared_cell(cell, problem), "the table has '" + cell + "': " + statement);

@@ -44,7 +44,7 @@ std::int64_t leading_count(std::string text) {
 bool row_has(const std::string& row, const std::string& words) { return row.find(words) != std::string::npos; }
 
 bool row_shows_election(const std::string& row, double at) {
-  if (!row_has(row, "becomes the leader of") && !row_has(row, "get new leaders")) return false;
+  if (!row_has(row, " leads ") && !row_has(row, "get new leaders")) return false;
   // A line covers 20 ms, and its time is rounded. Times in sentences have two units.
   const double time = printed_times(row.substr(0, row.find("   ", row.find_first_not_of(' ')))).at(0);
   if (std::abs(time - at) <= (at < 3'600 ? 0.071 : 1)) return true;
@@ -75,16 +75,28 @@ std::vector<std::string> TimelineProperty::omissions(const sim::Result& result) 
   std::vector<std::string> rows, omitted;
   std::istringstream text{sim::story_text({result}, {.columns = 100'000})};
   for (std::string row; std::getline(text, row);) rows.push_back(row);
+  // The timeline may omit what happens after the traffic.
+  Instant end = kNever;
+  for (const sim::StoryLine& line : result.story)
+    if (line.is_after_traffic) end = std::min(end, line.at);
   for (const Instant at : elections_) {
+    if (at >= end) continue;
     const double seconds = static_cast<double>(nanoseconds(at)) / 1e9;
     if (std::none_of(rows.begin(), rows.end(),
                      [&](const std::string& row) { return row_shows_election(row, seconds); }))
       omitted.push_back("the election at " + sim::instant_text(at));
   }
-  for (const auto& [name, group] : result.groups) {
-    std::int64_t missing = 0;
-    for (const sim::RebalanceFigures& rebalance : group.rebalances)
-      if (rebalance.span.end > kStart) ++missing;  // a warm group has formed before the run
+  for (const auto& entry : result.groups) {
+    const std::string& name = entry.first;
+    std::int64_t missing = 0, late = 0;
+    for (const sim::RebalanceFigures& rebalance : entry.second.rebalances)
+      if (rebalance.span.end > kStart)  // a warm group has formed before the run
+        ++((rebalance.span.end == kNever ? rebalance.span.begin : rebalance.span.end) < end ? missing : late);
+    const sim::StartUpFigures* start_up = sim::find_figures(result.start_ups, name);
+    // The rebalances of an early start-up have no line.
+    if (std::none_of(rows.begin(), rows.end(),
+                     [&](const std::string& row) { return row_has(row, "Start-up: group " + name + " "); }))
+      missing = std::min(missing, start_up->rebalances - late);
     for (const std::string& row : rows) missing -= rebalances_in_row(row, name);
     if (missing > 0) omitted.push_back(std::to_string(missing) + " of the rebalances of group " + name);
   }

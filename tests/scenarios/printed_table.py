@@ -3,6 +3,9 @@ import re
 from typing import NamedTuple
 
 SECTIONS = ("Scenario", "Durability", "Order", "Pauses", "Lag", "Latency", "Other")
+# The summary of one run has these figures in parentheses, after the value of a related one.
+REMARKS = {"committed lag, peak": r"committed lag ([\d,]+)", "partition pauses, sum": r"sum ([^,]+)",
+           "rebalances": r"([\d,]+) rebalance"}
 
 
 class Cell(NamedTuple):
@@ -11,6 +14,7 @@ class Cell(NamedTuple):
     clients: str  # the text in parentheses after the label, if any
     column: str  # empty for a single run
     text: str
+    acknowledged: str = ""  # in a row of lost records: the total of its clients
 
     def is_of(self, client: str) -> bool:
         names = self.clients.removeprefix("each: ").replace("'s producers", "")
@@ -37,10 +41,26 @@ def with_joined_headings(lines: list[str]) -> list[str]:
     return joined
 
 
+def row_cells(section: str, label: str, texts: dict[str, str]) -> list[Cell]:
+    """The cells of one printed row. `texts` are by column."""
+    if section == "Scenario":
+        return [Cell(section, label, "", *pair) for pair in texts.items()]
+    name, _, clients = label.removesuffix(")").partition(" (")
+    clients, _, total = re.sub(r"(^|; )of ", ";", clients).partition(";")
+    found = []
+    for column, text in texts.items():
+        text, _, remark = text.removesuffix(")").partition(" (")
+        text, _, own_total = text.partition(" of ")
+        found.append(Cell(section, name, clients, column, text, total or own_total))
+        found += [Cell(section, other, clients, column, match[1]) for other, pattern in REMARKS.items()
+                  if (match := re.search(pattern, remark))]
+    return found
+
+
 def cells(text: str) -> list[Cell]:
     """The cells in the printed order."""
     found: list[Cell] = []
-    columns, section, label = [""], "", ""
+    columns, section, before, label = [""], "", "", ""
     rows = "\n".join(with_joined_headings(table_lines(text)))
     for line in re.sub(r"  +\([^)]*\bseeds\b[^)]*\)$", "", rows, flags=re.MULTILINE).splitlines():
         fields = re.split(r"  +", line.strip())
@@ -49,13 +69,11 @@ def cells(text: str) -> list[Cell]:
             continue
         if re.match(r"  \S", line):
             section = fields.pop(0)
-        label = " ".join([label, *fields[:1]]).strip()
-        if len(fields) < 2:
-            continue
-        named = re.fullmatch(r"(.*) \((.*)\)", label) if section != "Scenario" else None
-        name, clients = named.groups() if named else (label, "")
-        found += [Cell(section, name, clients, *pair) for pair in zip(columns, fields[1:], strict=True)]
-        label = ""
+        label = " ".join([label, *fields[:1]]).strip() if section == before else "".join(fields[:1])
+        before = section
+        if len(fields) > 1:
+            found += row_cells(section, label, dict(zip(columns, fields[1:], strict=True)))
+            label = ""
     return found
 
 

@@ -21,6 +21,8 @@ FIXED = ["records acknowledged", "acknowledged, then lost", "sends that failed",
          "duplicates in the log", "redeliveries", "write outage, longest", "rebalances", "lag, peak",
          "committed lag, peak", "send to ack, median", "send to delivery, median", "send to delivery, p99",
          "send to delivery, max"]
+SECTIONS = ["Durability", "Order", "Pauses", "Lag", "Latency"]
+IN_ORDER = "out of order, duplicated, repeated"
 WARM = "name: faults\nstart: warm\nduration: 30s\n"
 CLIENTS = WARM + """topics: { t: { assignment: [[1, 2, 3]] } }
 producers:
@@ -65,27 +67,64 @@ def last_screen(text: str) -> str:
 
 
 @pytest.mark.parametrize("count", [2, 3, 5, 8])
-def test_each_variant_has_the_fixed_rows_in_80_columns(count: int) -> None:
-    text = run(STEADY + "variants:\n" + "".join(f"  linger{i}: {{ producers.p.config.linger.ms: {i} }}\n"
+def test_each_variant_has_each_section_in_one_table_of_80_columns(count: int) -> None:
+    text = run(STEADY + "variants:\n" + "".join(f"  ms-{i}: {{ producers.p.config.linger.ms: {i} }}\n"
                                                for i in range(count)))
     assert max(map(len, text.splitlines())) <= 80
+    assert count == 8 or text.count("Measurements") == 1
     for i in range(count):
-        assert fixed_rows(text, f"linger{i}") == FIXED
+        assert list(dict.fromkeys(cell.section for cell in cells(text) if cell.column == f"ms-{i}")) == SECTIONS
 
 
 def test_the_first_lesson_ends_with_its_answer_and_the_table_on_one_screen() -> None:
-    text = run("acks-and-a-leader-crash")
-    screen = last_screen(text)
+    screen = last_screen(run("acks-and-a-leader-crash"))
     assert "Answer: " in screen
-    assert [cell.label for cell in cells(screen) if cell.column == "acks-1"] == FIXED
+    table = cells(screen)
+    assert [cell.label for cell in table if cell.column == "acks-1"] == [
+        "acknowledged, then lost", "written out of order", "write outage, longest", "lag, peak", "committed lag, peak",
+        "send to ack, median before the fault", "send to processed, max"]
+    assert re.search(rf"\b{printed_value(table, 'written out of order', column='acks-1')}\b",
+                     screen[screen.index("Answer: "):screen.index("Measurements")])
+    assert number(printed_value(table, "send to ack, median before the fault", column="acks-all"))[0] < 0.01
     assert screen.splitlines()[-2] == table_lines(screen)[-1]
     assert screen.splitlines()[-1].startswith("  next: kafkasim ")
 
 
-def test_a_table_that_does_not_fit_below_the_answer_stays_whole() -> None:
-    text = run("a-member-joins")
-    assert cells(text) == cells(run("a-member-joins", "--set", "seed=1"))
-    assert "partition pauses, sum" in last_screen(text)
+@pytest.mark.parametrize(("lesson", "label"), [
+    ("a-member-joins", "partition pauses, sum"), ("who-does-what", "acknowledged, then lost"),
+    ("order-is-per-partition", "processed out of key order")])
+def test_a_lesson_has_one_table(lesson: str, label: str) -> None:
+    text = run(lesson)
+    assert len(re.findall("^Measure", text, re.MULTILINE)) == 1
+    assert label in last_screen(text)
+
+
+def test_the_median_before_the_fault_is_that_of_the_time_until_then() -> None:
+    show = "show: [median_latency_before_fault(safe), { same: 'latency(safe, p50) from 0s to 8s' }]\n"
+    shown = json.loads(run(CLIENTS + LEADER_CRASH + show, "--json"))["shown"]
+    assert shown["median_latency_before_fault(safe)"] == shown["same"]
+    assert printed_value(cells(run(CLIENTS)), "send to ack, median before the fault", "safe") is None
+
+
+def test_a_zero_of_lost_records_follows_the_records_that_never_reached_the_log() -> None:
+    table = cells(run(WARM + """topics: { t: { assignment: [[1]] } }
+producers: { p: { topic: t, rate: 10/s, config: { request.timeout.ms: 1000, delivery.timeout.ms: 2000 } } }
+timeline: [{ at: 1s, crash: broker 1 }]
+"""))
+    rows = [cell for cell in table if cell.section == "Durability"]
+    assert rows[0].label == "sends that failed"
+    assert (rows[-1].label, rows[-1].text) == ("acknowledged, then lost", "0")
+    assert int(rows[-1].acknowledged) < int(rows[0].text)
+
+
+@pytest.mark.parametrize(("scenario", "label", "count"), [
+    (STEADY + "show: [p99_end_to_end(g)]\n", "p99", 1),
+    (STEADY + "show: [lost(p)]\n", "lost", 1),
+    (STEADY + "show: [{ orders lost: lost(p) }]\n", "lost", 2),
+    ("R09-last-replica-standing", "lost", 1),
+])
+def test_show_repeats_a_row_only_under_a_label_of_the_user(scenario: str, label: str, count: int) -> None:
+    assert sum(label in text for text in {cell.label for cell in cells(run(scenario))}) == count
 
 
 @pytest.mark.parametrize("words", [[], ["--seeds", "1..2"]])
@@ -111,6 +150,10 @@ def test_each_printed_row_is_in_the_json(scenario: str, words: list[str]) -> Non
     table = cells(run(scenario, *words))
     assert table
     for cell in table:
+        if cell.label == IN_ORDER:
+            assert not any(row["value"] for row in runs[cell.column]["measurements"]
+                           if row["section"] == "order" and row["harm"])
+            continue
         rows = [row for row in runs[cell.column]["measurements"] if cell.is_of(row["client"]) and
                 (row["section"], row["label"]) == (cell.section.lower(), cell.label) and row["value"] is not None]
         if cell.text == "-" or cell.section == "Scenario":
@@ -149,12 +192,12 @@ def test_only_clients_that_differ_get_their_own_rows() -> None:
     table = cells(run(CLIENTS + LEADER_CRASH))
     clients = {label: [cell.clients for cell in table if cell.label == label] for label in FIXED}
     assert clients["acknowledged, then lost"] == ["fast", "safe, plain"]
-    assert clients["records acknowledged"] == ["each"]
-    assert clients["sends that failed"] == [""]
+    assert [cell.acknowledged for cell in table if cell.acknowledged] == ["600", "1,200"]
+    assert clients["sends that failed"] == []
 
 
 def test_the_heading_has_the_idempotence_that_a_producer_uses() -> None:
-    used = dict(re.findall(r"^  (\w+) +acks=\w+, enable.idempotence=(\w+)", run(CLIENTS), re.MULTILINE))
+    used = dict(re.findall(r"^  (\w+) +acks=\w+, enable.idempotence=(\w+)", run(CLIENTS, "--all"), re.MULTILINE))
     assert used == {"fast": "false", "safe": "true", "plain": "false"}
 
 
@@ -181,7 +224,7 @@ def test_many_clients_fold_into_the_total_and_the_worst() -> None:
         f"  p{i}: {{ topic: t, rate: 10/s, config: {{ linger.ms: {900 if i == 4 else 0} }} }}\n" for i in range(9))
     folded = {cell.label: cell for cell in cells(run(scenario))}
     table = cells(run(scenario, "--metrics", "all"))
-    assert int(folded["records acknowledged"].text) == sum(
+    assert int(folded["acknowledged, then lost"].acknowledged) == sum(
         int(printed_value(table, "records acknowledged", f"p{i}") or 0) for i in range(9))
     assert folded["send to ack, max"].text == printed_value(table, "send to ack, max", "p4")
     assert folded["send to ack, max"].clients.endswith("p4")

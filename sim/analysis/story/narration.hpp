@@ -102,17 +102,32 @@ bool has_element(const Range& range, const Value& value) {
 /// Groups items that are in the order of time. An item joins a group if it is less than `window` after the group's
 /// first item and `similar` holds for the two.
 template <class Item, class Similar>
-std::vector<std::vector<Item>> bursts_of(const std::vector<Item>& items, Duration window, Similar similar) {
-  std::vector<std::vector<Item>> bursts;
-  std::size_t oldest = 0;
-  for (const Item& item : items) {
-    while (oldest < bursts.size() && item.stamp.at - bursts[oldest].front().stamp.at >= window) ++oldest;
-    std::size_t burst = oldest;
-    while (burst < bursts.size() && !similar(bursts[burst].front(), item)) ++burst;
-    if (burst == bursts.size()) bursts.emplace_back();
-    bursts[burst].push_back(item);
+class Bursts {
+ public:
+  /// `items` must outlive it.
+  Bursts(const std::vector<Item>& items, Duration window, Similar similar)
+      : items_{items}, window_{window}, similar_{similar}, is_taken_(items.size()) {}
+
+  /// Advances to the next group, in the order of their first items. Returns false after the last one.
+  bool next() {
+    current_.clear();
+    while (first_ < items_.size() && is_taken_[first_]) ++first_;
+    for (std::size_t i = first_; i < items_.size() && items_[i].stamp.at - items_[first_].stamp.at < window_; ++i) {
+      if (is_taken_[i] || (i > first_ && !similar_(items_[first_], items_[i]))) continue;
+      is_taken_[i] = true;
+      current_.push_back(items_[i]);
+    }
+    return !current_.empty();
   }
-  return bursts;
-}
+  const std::vector<Item>& current() const { return current_; }
+
+ private:
+  const std::vector<Item>& items_;
+  Duration window_;
+  Similar similar_;
+  std::vector<bool> is_taken_;
+  std::vector<Item> current_;
+  std::size_t first_ = 0;
+};
 
 }  // namespace kafkasim::sim

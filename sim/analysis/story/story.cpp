@@ -185,6 +185,7 @@ std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std
   std::vector<StoryLine> lines = std::move(story.lines);
   stable_order(lines, [](const StoryLine& a, const StoryLine& b) { return line_position(a) < line_position(b); });
   fold_repeats(lines, result.findings);
+  for (StoryLine& line : lines) line.is_after_traffic = line.at >= index.view.timeline().traffic_end;
   if (const std::string& variant = index.view.scenario().variant; !variant.empty())
     for (StoryLine& line : lines) line.variants = {variant};
   check_story(lines, index.facts);

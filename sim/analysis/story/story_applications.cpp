@@ -132,11 +132,11 @@ void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const Queu
 
 // Empty if both a limit and a consumer can have caused dead letters.
 Message dead_letter_reason(const Scenario& scenario, const QueueSpec& queue) {
-  std::set<bool> discards;
+  bool discards = false, requeues = false;
   for (const QueueGroupSpec& group : scenario.receivers)
-    if (group.queue == queue.name) discards.insert(group.on_failure == OnMessageFailure::discard);
-  if (discards.size() != 1) return {};
-  if (*discards.begin()) return {"story.queue.discarded"};
+    if (group.queue == queue.name) (group.on_failure == OnMessageFailure::discard ? discards : requeues) = true;
+  if (discards == requeues) return {};
+  if (discards) return {"story.queue.discarded"};
   if (queue.kind == QueueKind::sqs && queue.sqs.max_receive_count)
     return {"story.queue.max-receive-count", {{"limit", *queue.sqs.max_receive_count}}};
   return {"story.queue.delivery-limit", {{"limit", queue.rabbit.delivery_limit}}};

@@ -117,7 +117,8 @@ void narrate_starts(Narration& story) {
         !recovered && !is_new && last != nullptr && last->at == start.stamp.at && last->reason() == delay &&
         last->events.front().absorb({.message = running, .hosts = {start.host}}))
       continue;
-    story.add(start.stamp, StoryKind::good, {start.host}, running, delay);
+    story.add(start.stamp, StoryKind::good, {start.host}, running, delay).relevance =
+        recovered || is_new ? Relevance::always : Relevance::if_it_ends_a_wait;
   }
   for (const RegistrationFact& rejected : index.facts.registrations)
     story.add(rejected.stamp, StoryKind::election, {rejected.broker},
@@ -141,27 +142,31 @@ void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses
     if (loss.leader.known()) leaders.insert(index.host_of(loss.leader));
   }
   const bool truncated = first.kind == LogLoss::Kind::truncated;
-  const Message message{truncated                              ? "story.truncation"
-                        : first.kind == LogLoss::Kind::damaged ? "story.damaged-lost"
-                                                               : "story.unflushed-lost",
-                        {{"broker", index.name(first.broker)},
-                         {"records", records},
-                         {"partitions", index.names(partitions)},
-                         present_if(truncated && losses.size() == 1, {"offset", first.from.value()})}};
-  Message reason;
+  Message message{truncated                              ? "story.truncation"
+                  : first.kind == LogLoss::Kind::damaged ? "story.damaged-lost"
+                                                         : "story.unflushed-lost",
+                  {{"broker", index.name(first.broker)},
+                   {"records", records},
+                   {"partitions", index.names(partitions)},
+                   present_if(truncated && losses.size() == 1, {"offset", first.from.value()})}};
+  std::vector<StoryClause> reasons;
   const auto to_high_watermark = [](const LogLoss& loss) { return loss.to_high_watermark; };
-  if (std::all_of(losses.begin(), losses.end(), to_high_watermark))
-    reason = Message{"story.to-high-watermark"};
-  else if (truncated && !leaders.empty() && std::none_of(losses.begin(), losses.end(), to_high_watermark))
-    reason = {"story.leader-lacks",
-              {{"leaders", index.names(std::vector<HostIndex>{leaders.begin(), leaders.end()})}, {"records", records}}};
+  if (std::all_of(losses.begin(), losses.end(), to_high_watermark)) {
+    reasons = story_clauses({"story.to-high-watermark"});
+  } else if (truncated && !leaders.empty() && std::none_of(losses.begin(), losses.end(), to_high_watermark)) {
+    const MessageArgument names{"leaders", index.names(std::vector<HostIndex>{leaders.begin(), leaders.end()})};
+    reasons = story_clauses({"story.leader-lacks", {names, {"records", records}}}, ClauseType::detail);
+    message.set(names);
+  }
   StoryClause event{.message = message, .hosts = {first.broker}};
   if (first.impairment) event.faults = {*first.impairment};
   const bool internal = story.is_internal(first.partition.topic);
   for (StoryLine& line : story.lines)  // brokers that lose power together share a line
     if (!truncated && line.event == first.stamp.event && line.minor == internal && line.events.front().absorb(event))
       return;
-  StoryLine& line = story.add(first.stamp, StoryKind::cut, {first.broker}, message, reason);
+  StoryLine& line = story.add(first.stamp, StoryKind::cut, {first.broker}, message);
+  if (truncated) line.events.front().type = ClauseType::truncation;
+  line.reasons = std::move(reasons);
   line.events.front().faults = event.faults;
   line.minor = internal;
   line.cause = story.event_of(first.impairment);
@@ -198,7 +203,7 @@ void narrate_brokers(Narration& story) {
     return a.broker == b.broker && a.kind == b.kind &&
            story.is_internal(a.partition.topic) == story.is_internal(b.partition.topic);
   };
-  for (const std::vector<PartitionLoss>& burst : bursts_of(losses, 1s, similar)) narrate_log_loss(story, burst);
+  for (Bursts bursts{losses, 1s, similar}; bursts.next();) narrate_log_loss(story, bursts.current());
   narrate_log_directories(story);
   narrate_starts(story);
   narrate_partition_work(story);

@@ -26,7 +26,8 @@ void narrate_disconnects(Narration& story) {
   const auto similar = [](const DisconnectFact& a, const DisconnectFact& b) {
     return a.broker == b.broker && a.request_timeout == b.request_timeout && a.impairment == b.impairment;
   };
-  for (const std::vector<DisconnectFact>& burst : bursts_of(index.facts.disconnects, 10s, similar)) {
+  for (Bursts bursts{index.facts.disconnects, 10s, similar}; bursts.next();) {
+    const std::vector<DisconnectFact>& burst = bursts.current();
     const DisconnectFact& first = burst.front();
     std::set<HostIndex> clients;
     for (const DisconnectFact& disconnect : burst) clients.insert(disconnect.client);
@@ -189,13 +190,19 @@ void narrate_abort(Narration& story, HostIndex producer, const AbortFact& abort)
 void narrate_producer(Narration& story, HostIndex producer, const ProducerFacts& facts) {
   for (const PartitionGrowthFact& growth : facts.growths) narrate_growth(story, producer, growth);
   for (const AbortFact& abort : facts.aborts) narrate_abort(story, producer, abort);
-  if (const auto& retried = facts.deduplicated)
-    story.add(retried->stamp, StoryKind::good, {producer},
-              {"story.deduplicated",
-               {{"producer", story.index.name(producer)},
-                {"records", retried->records},
-                until_argument(retried->stamp.at, retried->last)}},
-              {"story.sequence-known"});
+  const auto& retried = facts.deduplicated;
+  if (!retried) return;
+  bool follows_election = false;
+  for (const StoryLine& other : story.lines)
+    for (const StoryClause& event : other.events)
+      follows_election = follows_election || (event.type == ClauseType::leader && other.at <= retried->stamp.at);
+  StoryLine& line = story.add(retried->stamp, StoryKind::good, {producer},
+                              {"story.deduplicated",
+                               {{"producer", story.index.name(producer)},
+                                {"records", retried->records},
+                                until_argument(retried->stamp.at, retried->last)}},
+                              {"story.sequence-known"});
+  if (follows_election) line.relevance = Relevance::routine;
 }
 
 IdMap<TopicId, CompactionFact> compaction_by_topic(const Narration& story) {

@@ -232,6 +232,15 @@ Message queued_heartbeat(const FactIndex& index, const FencingFact& fencing, Dur
   return {"story.queued-heartbeat", {{"since", freeze.end.at}, {"time", timeout}}};
 }
 
+// Whether the fault that silenced the broker began before `since`, and the session expired one timeout after `since`.
+// The controller checks the sessions eight times for each timeout.
+bool expires_after(const FactIndex& index, const FencingFact& fencing, Instant since) {
+  const DecisionFact& decision = index.facts.decisions[*fencing.decision];
+  const Duration timeout{decision.decided.limit}, lasted = fencing.stamp.at - since;
+  return decision.impairment && index.facts.impairments[*decision.impairment].begin.at <= since && lasted >= timeout &&
+         lasted <= timeout + timeout / 8 + 500ms;
+}
+
 }  // namespace
 
 void narrate_controllers(Narration& story) {
@@ -271,7 +280,12 @@ Message session_restart(const FactIndex& index, const FencingFact& fencing) {
   if (!fencing.decision) return {};
   const Decided& decided = index.facts.decisions[*fencing.decision].decided;
   if (decided.decision != Decision::broker_session_expired) return {};
-  if (control.single) return queued_heartbeat(index, fencing, Duration{decided.limit});
+  if (control.single) {
+    for (const StartFact& start : index.facts.starts)
+      if (start.host == control.servers.front() && expires_after(index, fencing, start.stamp.at))
+        return {"story.controller-restarted", {{"since", start.stamp.at}}};
+    return queued_heartbeat(index, fencing, Duration{decided.limit});
+  }
   const Instant at = fencing.stamp.at;
   const auto next = std::partition_point(control.controllers.begin(), control.controllers.end(),
                                          [&](const ControllerFact& fact) { return fact.stamp.at < at; });
@@ -283,7 +297,7 @@ Message session_restart(const FactIndex& index, const FencingFact& fencing) {
         since = regained;
   // A session that lasted longer has been renewed since then.
   const Duration longest = Duration{decided.limit} + (control.zookeeper ? core::kZooKeeperTick : Duration{500ms});
-  if (since == kStart || at - since > longest) return {};
+  if (since == kStart || (at - since > longest && !expires_after(index, fencing, since))) return {};
   return {index.mode_id("wait.fresh_session"), {{"peer", index.name(std::prev(next)->host)}, {"since", since}}};
 }
 

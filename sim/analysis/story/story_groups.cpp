@@ -104,12 +104,11 @@ class GroupNarrator {
            std::any_of(index_.facts.decisions.begin(), index_.facts.decisions.end(), joins_anew);
   }
 
-  std::vector<StoryClause> reasons_of(std::size_t decision, ClauseType event) const {
+  std::vector<StoryClause> reasons_of(std::size_t decision) const {
     const DecisionFact& fact = index_.facts.decisions[decision];
     std::vector<StoryClause> reasons = story_.decision_clauses(decision);
     if (was_restarted(fact)) {
-      const bool of_rebalance = event == ClauseType::rebalance_begin || event == ClauseType::rebalance_end;
-      reasons.push_back({Message{"story.new-member-id"}, of_rebalance ? ClauseType::detail : ClauseType::other});
+      reasons.push_back({Message{"story.new-member-id"}, ClauseType::detail});
     } else if (fact.after_rebootstrap) {
       reasons.push_back({Message{"story.rebootstrap"}});
     } else if (fact.decided.decision == Decision::rejoin_for_metadata && index_.view.metadata().incarnations.empty()) {
@@ -130,12 +129,12 @@ class GroupNarrator {
       const DecisionFact& fact = index_.facts.decisions[decision];
       const Decision kind = fact.decided.decision;
       if (!late_poller || fact.subject != late_poller) {
-        append_clauses(reasons, reasons_of(decision, type));
+        append_clauses(reasons, reasons_of(decision));
       } else if (kind == Decision::member_joined || kind == Decision::member_rejoined) {
         reasons = story_clauses({"story.late-poller-rejoins", {{"member", index_.name(*late_poller)}}});
         reasons.front().hosts = {*late_poller};
       } else {
-        reasons.push_back(reasons_of(decision, type).front());  // an earlier clause has the member's activity
+        reasons.push_back(reasons_of(decision).front());  // an earlier clause has the member's activity
       }
       if (kind == Decision::poll_interval_exceeded) late_poller = fact.host;
     }
@@ -277,7 +276,7 @@ class GroupNarrator {
     const auto similar = [](const DecisionFact& a, const DecisionFact& b) {
       return a.decided.decision == b.decided.decision && a.subject == b.subject && a.stamp == b.stamp;
     };
-    for (const std::vector<DecisionFact>& burst : bursts_of(offset_changes, 1ms, similar)) narrate_offset_change(burst);
+    for (Bursts bursts{offset_changes, 1ms, similar}; bursts.next();) narrate_offset_change(bursts.current());
   }
 
   // Members that are removed together for the same reason share a line.
@@ -288,7 +287,7 @@ class GroupNarrator {
     const Message message{
         "story.member-removed",
         {present_if(former, {"former", "former"}), {"member", index_.name(*fact.subject)}, {"group", name_}}};
-    const std::vector<StoryClause> reasons = reasons_of(decision, ClauseType::member_removed);
+    const std::vector<StoryClause> reasons = reasons_of(decision);
     StoryLine* last = story_.lines.empty() ? nullptr : &story_.lines.back();
     if (last == nullptr || last->type() != ClauseType::member_removed || last->at > fact.stamp.at ||
         fact.stamp.at - last->at >= 50ms || !last->reasons.front().message.has_template_of(reasons.front().message) ||
@@ -354,7 +353,7 @@ class GroupNarrator {
     const auto similar = [](const PositionFact& a, const PositionFact& b) {
       return a.source == b.source && a.reset == b.reset && a.first == b.first;
     };
-    for (const std::vector<PositionFact>& burst : bursts_of(resets, 1s, similar)) narrate_reset(burst);
+    for (Bursts bursts{resets, 1s, similar}; bursts.next();) narrate_reset(bursts.current());
   }
 
   void narrate_reset(const std::vector<PositionFact>& burst) {

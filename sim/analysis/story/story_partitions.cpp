@@ -46,6 +46,15 @@ std::string isr_list(const PartitionRegistration& registration) {
   return isr.empty() ? say("story.empty-isr") : id_list(isr);
 }
 
+// Such as "brokers 1 and 2".
+MessageArgument isr_members(const PartitionRegistration& registration) {
+  std::vector<BrokerId> isr = registration.isr;
+  std::sort(isr.begin(), isr.end());
+  std::vector<std::string> ids;
+  for (const BrokerId broker : isr) ids.push_back(std::to_string(broker.value()));
+  return {"members", ids.empty() ? say("story.no-broker") : say("story.brokers", {{"ids", ids}})};
+}
+
 bool isr_shrinks(const PartitionChanged& change) {
   return std::any_of(change.before.isr.begin(), change.before.isr.end(),
                      [&](BrokerId broker) { return !has_element(change.after.isr, broker); });
@@ -147,6 +156,14 @@ class ControllerBatch {
   }
 
  private:
+  bool reaches_min_isr() const {
+    for (const auto& [tp, fact] : partitions_)
+      if (!story_.is_internal(tp.topic) && std::ssize(fact.change.before.isr) < fact.min_isr &&
+          std::ssize(fact.change.after.isr) >= fact.min_isr)
+        return true;
+    return false;
+  }
+
   LineDraft below_min_isr() const {
     LineDraft draft;
     for (const auto& [tp, fact] : partitions_)
@@ -156,7 +173,7 @@ class ControllerBatch {
                    {{"partitions", index_.name(tp)}, {"minimum", index_.describe_min_isr(tp, fact.min_isr)}}});
       else if (!story_.is_internal(tp.topic) && fact.change.after.isr.size() == 1 &&
                fact.change.before.isr.size() > 1 && fact.change.after.replicas.size() > 2 && fact.min_isr == 1)
-        draft.add({"story.single-replica", {{"partitions", index_.name(tp)}}});
+        draft.add({"story.single-replica", {{"partitions", index_.name(tp)}}}, ClauseType::detail);
     return draft;
   }
 
@@ -174,15 +191,21 @@ class ControllerBatch {
       if (events.size() == 1)
         events.front().message.set({"first", listed_.begin});
       else
-        events.push_back({Message{"story.first-change", {{"first", listed_.begin}}}});
+        events.push_back({Message{"story.first-change", {{"first", listed_.begin}}}, ClauseType::detail});
     }
+    Relevance relevance = Relevance::routine;
+    for (const StoryClause& event : events)
+      if (event.type == ClauseType::isr_expand ? reaches_min_isr()
+                                               : event.type != ClauseType::unfenced && event.type != ClauseType::detail)
+        relevance = Relevance::always;
     story_.lines.push_back({.at = lasts ? listed_.end : first_.at,
                             .kind = kind,
                             .events = std::move(events),
                             .reasons = merged_clauses(draft.reasons),
                             .event = first_.event,
                             .last_event = last_.event,
-                            .cause = draft.cause != 0 ? draft.cause : main_.cause});
+                            .cause = draft.cause != 0 ? draft.cause : main_.cause,
+                            .relevance = relevance});
   }
 
   // Omits decisions that only repeat the event, and decisions that the fencing has shown.
@@ -213,7 +236,7 @@ class ControllerBatch {
       add_reason(main_, *fencing.decision);
       fencing_decisions_.push_back(*fencing.decision);
       main_.explain(missed_heartbeats(index_, fencing));
-      main_.explain(session_restart(index_, fencing));
+      append_clauses(main_.reasons, story_clauses(session_restart(index_, fencing), ClauseType::new_session));
     }
     for (const RegistrationFact& rejected : index_.facts.registrations)
       if (!fencing.fenced && rejected.broker == fencing.broker && rejected.stamp < fencing.stamp &&
@@ -222,7 +245,7 @@ class ControllerBatch {
       }
     main_.add({index_.mode_id(fencing.fenced ? "story.fenced" : "story.unfenced"),
                {{"brokers", index_.name(fencing.broker)}}},
-              fencing.fenced ? ClauseType::fenced : ClauseType::other, {fencing.broker});
+              fencing.fenced ? ClauseType::fenced : ClauseType::unfenced, {fencing.broker});
   }
 
   StoryClause isr_change(const PartitionChanged& change, ClauseType type, std::string_view id) const {
@@ -235,7 +258,8 @@ class ControllerBatch {
                           {{"brokers", index_.names(brokers)},
                            {"partitions", index_.name(change.partition)},
                            {"before", isr_list(change.before)},
-                           {"after", isr_list(change.after)}}};
+                           {"after", isr_list(change.after)},
+                           isr_members(change.after)}};
     return {message, type, brokers};
   }
 
@@ -277,8 +301,8 @@ class ControllerBatch {
       draft.explain({last_leader ? "story.last-known-leader" : "story.unclean-election", {broker}}, ClauseType::leader);
     else if (had_leader && !in_sync && has_element(change.before.elr, leader))
       draft.explain({"story.eligible-leader", {broker}}, ClauseType::leader);
-    draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}}}, ClauseType::leader,
-              {index_.host_of(leader)});
+    draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}, isr_members(change.after)}},
+              ClauseType::leader, {index_.host_of(leader)});
     for (const Impairment& fault : index_.facts.impairments)
       if (ends_process(fault.kind) && fault.kind != ImpairmentKind::shut_down && fault.host == index_.host_of(leader) &&
           fault.begin < first_ && last_.at < fault.end.at)
@@ -390,15 +414,14 @@ void narrate_partitions(Narration& story) {
       return first.stamp <= action.stamp && action.stamp < next.stamp;
     });
   };
-  const std::vector<std::vector<MetadataChange>> batches = bursts_of(changes, kOneBatch, belong_together);
-  for (auto next = batches.begin(); next != batches.end();) {
-    std::vector<MetadataChange> batch = *next++;
+  Bursts batches{changes, kOneBatch, belong_together};
+  for (bool has_next = batches.next(); has_next;) {
+    std::vector<MetadataChange> batch = batches.current();
     // A follower joins the ISRs of its partitions one after the other.
-    for (const bool expands = only_expands_isrs(batch);
-         expands && next != batches.end() && next->front().stamp.at - batch.front().stamp.at < 2s &&
-         only_expands_isrs(*next) && belong_together(batch.front(), next->front());
-         ++next)
-      for (const MetadataChange& change : *next) batch.push_back(change);
+    const bool expands = only_expands_isrs(batch);
+    while ((has_next = batches.next()) && expands && batches.current().front().stamp.at - batch.front().stamp.at < 2s &&
+           only_expands_isrs(batches.current()) && belong_together(batch.front(), batches.current().front()))
+      for (const MetadataChange& change : batches.current()) batch.push_back(change);
     narrate_batch(story, batch);
   }
 }

@@ -36,7 +36,8 @@ void narrate_share_membership(Narration& story, const GroupSpec& group, const Sh
   const auto same_reason = [](const StampedChange& a, const StampedChange& b) {
     return a.change->reason == b.change->reason && a.has_other_id == b.has_other_id;
   };
-  for (const std::vector<StampedChange>& burst : bursts_of(changes, 3s, same_reason)) {
+  for (Bursts bursts{changes, 3s, same_reason}; bursts.next();) {
+    const std::vector<StampedChange>& burst = bursts.current();
     std::vector<std::string> members;
     for (const StampedChange& stamped : burst) {
       std::string name = "consumer " + stamped.change->member;

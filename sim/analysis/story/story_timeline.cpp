@@ -1,5 +1,4 @@
 // Lines of the timeline: entries with their results, entries that never happened, and the end of the traffic.
-#include <map>
 #include <utility>
 
 #include "core/base/id_map.hpp"
@@ -65,16 +64,23 @@ Message error_meaning(const Verb& verb, const std::string& result) {
   return {};
 }
 
+// Those of the hosts whose process went down before `at`, and has not begun to start.
+std::vector<HostIndex> down_hosts(const FactIndex& index, const std::vector<HostIndex>& hosts, Instant at) {
+  std::vector<HostIndex> down;
+  for (const HostIndex host : hosts) {
+    bool is_down = false;
+    for (const ProcessFact& process : index.facts.processes)
+      if (process.host == host && process.stamp.at <= at)
+        is_down = process.stamp.at < at && process.phase == ProcessFact::Phase::down;
+    if (is_down) down.push_back(host);
+  }
+  return down;
+}
+
 // Names the targets of a restart that have no process to stop.
 Message stopped_processes(const FactIndex& index, const Entry& entry, const EntryState& state) {
   if (!entry.is<verbs::Restart>() || verbs::is_rolling_restart(entry)) return {};
-  IdMap<HostIndex, bool> is_down;
-  for (const ProcessFact& process : index.facts.processes)
-    if (process.stamp.at <= state.applied_at)
-      is_down[process.host] = process.stamp.at < state.applied_at && process.phase == ProcessFact::Phase::down;
-  std::vector<HostIndex> hosts;
-  for (const HostIndex host : state.hosts)
-    if (is_down[host]) hosts.push_back(host);
+  const std::vector<HostIndex> hosts = down_hosts(index, state.hosts, state.applied_at);
   if (hosts.empty()) return {};
   return {"story.already-down", {{"hosts", index.names(hosts)}}};
 }
@@ -157,6 +163,13 @@ void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin
       story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, state.hosts, std::move(message));
   line.reasons = story_clauses({"story.after", {{"span", action.stamp.at - state.applied_at}}}, ClauseType::detail);
   if (offline && verb.affects == Affects::disks) line.reasons.push_back({Message{"story.stays-offline"}});
+  if (verb.is<verbs::Slow>()) line.events.front().type = ClauseType::slowdown_end;
+  // The line of the fault gives its duration, or the entry that ends it has a line.
+  const bool is_implied = verb.is<verbs::Slow>()
+                              ? down_hosts(index, state.hosts, action.stamp.at) == state.hosts
+                              : verb.fault && line.reasons.size() == 1 &&
+                                    !verbs::is_rolling_restart(index.view.scenario().timeline[action.entry]);
+  if (is_implied) line.relevance = Relevance::routine;
   line.is_entry = true;
   line.cause = begin_event;
   line.is_reaction = action.is_reaction;
@@ -187,6 +200,10 @@ void narrate_action(Narration& story, const ActionFact& action) {
     append_clauses(line.reasons, story_clauses(reassignment_remark(story.index, action.entry)));
     if (periodic) line.reasons.push_back({Message{"story.every", {{"period", entry.when.period}}}});
   }
+  // The first records of a script are its traffic.
+  if (const auto* records = entry.get_if<verbs::SendRecords>();
+      records != nullptr && !records->commits && line.reasons.empty() && action.stamp.at <= kStart + 1s)
+    line.relevance = Relevance::routine;
   line.is_entry = true;
   line.entry = entry.id;
   line.is_reaction = action.is_reaction || entry.is<verbs::Note>();
@@ -245,7 +262,7 @@ void narrate_omissions(Narration& story) {
 
 void narrate_timeline(Narration& story) {
   const Facts& facts = story.index.facts;
-  std::map<std::size_t, std::uint64_t> begin_events;
+  std::vector<std::uint64_t> begin_events(story.index.view.scenario().timeline.size());
   for (const ActionFact& action : facts.actions) {
     const Verb& verb = story.index.view.scenario().timeline[action.entry].verb();
     if (verb.is<verbs::Expect, verbs::Wait>()) continue;

@@ -54,13 +54,6 @@ bool wants_colours() {
   return (no_color == nullptr || *no_color == '\0') && (term == nullptr || std::string_view{term} != "dumb");
 }
 
-bool has_utf8_locale() {
-  for (const char* variable : {"LC_ALL", "LC_CTYPE", "LANG"})
-    if (const char* value = std::getenv(variable); value != nullptr && *value != '\0')
-      return std::string_view{value}.ends_with("UTF-8") || std::string_view{value}.ends_with("utf8");
-  return false;
-}
-
 Terminal terminal_of(std::ostream& out, std::ostream& err, std::istream* in) {
   const bool colours = wants_colours();
   return {out,
@@ -73,7 +66,6 @@ Terminal terminal_of(std::ostream& out, std::ostream& err, std::istream* in) {
           in == nullptr ? &std::cin : in,
           in == nullptr && isatty(STDIN_FILENO) != 0,
           is_terminal(out),
-          has_utf8_locale(),
           rows(out)};
 }
 

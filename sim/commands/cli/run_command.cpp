@@ -145,8 +145,8 @@ class Runner {
 
   // A printed table has no place for the warnings and the failed expectations, so they go to standard error.
   void write_table(std::size_t seeds) {
-    const bool details = options_.figures == "all" && !options_.seeds;
-    table_->write((table_->is_csv() ? measurement_data : measurement_table)(results_, seeds, details), terminal_.out);
+    const TableRows rows = options_.figures == "all" && !options_.seeds ? TableRows::all : TableRows::standard;
+    table_->write((table_->is_csv() ? measurement_data : measurement_table)(results_, seeds, rows), terminal_.out);
     if (!table_->is_printed()) return;
     terminal_.err << warning_lines(shown_warnings(results_));
     for (const Result& result : results_)
@@ -256,16 +256,13 @@ class Runner {
     };
     if (with_page) watched.page = &run.page;
     watched.story = !options_.quiet || output_ || with_page || table_->is_requested();
-    watched.charts = terminal_.out_is_terminal && !options_.quiet && !options_.json;
     run.result = recorded(scenario, watched);
     if (run.result && cost) run.log << cost->text();
   }
 
   TextOptions text_options(std::vector<SuggestedCommand> next) const {
-    return {terminal_.out_colours,     static_cast<std::size_t>(terminal_.columns),
-            std::move(next),           options_.story == "all",
-            options_.figures == "all", false,
-            terminal_.unicode};
+    return {terminal_.out_colours, static_cast<std::size_t>(terminal_.columns), std::move(next),
+            options_.story == "all", options_.figures == "all"};
   }
 
   // The answer of a lesson describes the lesson as it is shipped, so a changed or failed run does not end with it.
@@ -275,8 +272,7 @@ class Runner {
                   !scenario.about.empty() &&
                   std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); }) &&
                   is_shipped_scenario(scenario.file);
-    text.rows = static_cast<std::size_t>(terminal_.rows);
-    text.next = next(scenario, results, text.lesson);
+    text.next = next(scenario, results);
     return text;
   }
 
@@ -289,7 +285,7 @@ class Runner {
              {"run.next.why"}}};
   }
 
-  std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results, bool lesson) const {
+  std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results) const {
     if (output_) return {};  // told once, when everything is in place
     if (options_.focus)
       return {{"kafkasim run " + shell_path(short_name(scenario.file)) + set_options(options_.sets) + variant_words() +
@@ -300,7 +296,7 @@ class Runner {
     std::string same = set_options(options_.sets);
     if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
     const std::string file = shell_path(short_name(scenario.file));
-    const std::string again = lesson ? "run --all" : "run --seeds 1..20";
+    const std::string again = options_.all ? "run --seeds 1..20" : "run --all";
     if (const auto asked = what_to_ask(results))
       return {with_alternatives("kafkasim why " + file + *asked + same, "plot, " + again)};
     return {with_alternatives("kafkasim plot " + file + same + variant_words() + " -o plot.png", again)};

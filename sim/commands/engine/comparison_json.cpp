@@ -49,7 +49,7 @@ std::string comparison_json(ComparedRun before, ComparedRun after) {
   const FigureComparison comparison = compare_figures(figure_values(runs.front()), figure_values(runs.back()));
   json.field("trend", name(comparison.trend));
   json.key("rows").begin_array();
-  for (const TableLine& line : measurement_table(runs, 1, false).lines) {
+  for (const TableLine& line : measurement_table(runs, 1, TableRows::standard).lines) {
     json.begin_array();
     json.string(section_title(line.section));
     json.string(line.label);

@@ -241,8 +241,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   std::optional<PageRecorder> page;
   const bool with_page = (watch.folder && watch.files.page) || watch.page != nullptr;
   std::optional<FlowRecorder> flow;
-  if (with_page || watch.folder || (watch.charts && !scenario->consumers.empty())) {
-    observers.add(flow.emplace(simulation.world(), watch.files, with_page || watch.folder));
+  if (with_page || watch.folder || watch.flows) {
+    observers.add(flow.emplace(simulation.world(), watch.files));
     lag.record_gaps();
   }
   if (with_page || watch.folder)

@@ -33,7 +33,7 @@ struct RunWatch {
   std::string log_level = "warn";
   EventObserver* observer = nullptr;  // one more that sees every event
   bool story = true;  // false: nobody will read it; without files and page, parts of latency are left out, too
-  bool charts = false;          // the result gets the series that the summary draws
+  bool flows = false;           // the result gets its flows, even if nothing draws them
   std::string* page = nullptr;  // gets what the run's page is drawn from
   std::vector<RecordPicture>* pictures = nullptr;  // gets those of a run with few records
   /// What went wrong in a run and why, for its page: JSON. Whoever has no story to tell is not asked.

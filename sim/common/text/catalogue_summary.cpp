@@ -11,7 +11,6 @@ constexpr Template kSummaryTemplates[] = {
     // The headings of the table, and the clients of a row.
     {"summary.measurements", "Measurements"},
     {"summary.no-measurements", "No client sends or receives records."},
-    {"summary.shown", "Measured by the scenario"},
     {"summary.expectations", "Measured by the expectations"},
     {"summary.continued", "{title}, continued"},
     {"summary.section.scenario", "Scenario"},
@@ -29,6 +28,11 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.client.worst", "worst of {count}[: {name}]"},
 
     {"summary.row.shown", "[{label}]"},
+    {"summary.row.in-order", "out of order, duplicated, repeated"},
+    {"summary.row.of-total", "[{part} ]of {total}"},
+    {"summary.row.committed-lag", "committed lag {lag}"},
+    {"summary.row.pause-sum", "sum {time}"},
+    {"summary.row.rebalances", "{count:rebalance}"},
     {"summary.note.limited", "[{columns}: ][{clients}: ][{seeds}, ]{what}"},
     {"summary.note.instances", "counts are totals of all instances; times are the highest"},
     {"summary.note.coverage", "{what}; a full run has other figures"},
@@ -39,7 +43,6 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.note.partition-gap", "the write outage is that of the worst partition"},
 
     // Consumers.
-    {"summary.after-start-up", "{what} after start-up"},
     {"summary.during-start-up", "during start-up, {what}"},
     {"summary.warm-start",
      "The run includes the start-up of a group. 'start: warm' leaves it out, as in the file of kafkasim new."},
@@ -50,10 +53,6 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.note.no-keys", "records without a key have an order only within each partition"},
     {"summary.note.first-processing", "key order and latency count each record only the first time"},
     {"summary.answer", "Answer: {text}"},
-    {"summary.chart.lag", "committed lag of group {group}, 0 to {top}"},
-    {"summary.chart.latency", "latency of group {group} by send time, 0 to {top}"},
-    {"summary.chart.never", "{what} (x: not delivered)"},
-    {"summary.chart.faults", "faults"},
     {"flow.lost", "{records} lost"},
     {"flow.acknowledged-and-lost", "{records} acknowledged, then lost"},
     {"flow.aborted-reads", "reads {records} aborted {records?record|records}"},
@@ -82,7 +81,7 @@ constexpr Template kSummaryTemplates[] = {
 
     // Pipelines, queues and partitions.
 
-    {"summary.assignment.heading", "final partition assignment"},
+    {"summary.assignment.heading", "Final partition assignment"},
     {"summary.assignment.idle", "no partitions"},
     {"summary.assignment.stale", "{owned} (still claims {lost})"},
 

@@ -38,15 +38,15 @@ std::string expectation_table_text(const std::vector<Result>& results, const Tex
 
 // Each expectation that fails for some seed, as it does for the first such seed, and for how many more.
 std::string failures_text(const std::vector<Result>& results, const TextOptions& options) {
-  std::map<std::pair<int, std::string>, std::size_t> failing;  // in how many runs
+  std::map<std::string, std::size_t> failing;  // in how many runs, by place and text
   for (const Result& result : results)
-    for (const ExpectationResult& check : result.expectations) failing[{check.line, check.text}] += check.holds ? 0 : 1;
+    for (const ExpectationResult& check : result.expectations) failing[check.place + check.text] += check.holds ? 0 : 1;
   std::string text;
   for (const Result& run : results) {
     if (run.holds()) continue;
     Result result = run;
     std::erase_if(result.expectations, [&failing](ExpectationResult& check) {
-      const std::size_t runs = check.holds ? 0 : std::exchange(failing[{check.line, check.text}], 0);
+      const std::size_t runs = check.holds ? 0 : std::exchange(failing[check.place + check.text], 0);
       if (runs > 1) check.place = say("summary.seeds.also-failed", {{"place", check.place}, {"count", runs - 1}});
       return runs == 0;
     });

@@ -63,7 +63,7 @@ Message series_line(const SeriesSummary& summary, std::vector<std::string> subje
 void add_rule_lines(const std::vector<AlertFigures>& alerts, const std::string& rule, std::vector<Message>& lines) {
   constexpr std::size_t kMaxLines = 3;
   std::vector<SeriesSummary> series;
-  std::map<std::string_view, std::size_t> positions;
+  std::map<std::string, std::size_t> positions;
   for (const AlertFigures& alert : alerts) {
     if (alert.name != rule) continue;
     const auto [position, fresh] = positions.try_emplace(alert.subject, series.size());
@@ -87,7 +87,7 @@ void add_rule_lines(const std::vector<AlertFigures>& alerts, const std::string& 
 // The rules and their series are in the order of MonitoringFigures::alerts.
 std::vector<Message> alert_lines(const std::vector<AlertFigures>& alerts) {
   std::vector<Message> lines;
-  std::vector<std::string_view> shown;
+  std::vector<std::string> shown;
   for (const AlertFigures& alert : alerts) {
     if (std::find(shown.begin(), shown.end(), alert.name) != shown.end()) continue;
     shown.push_back(alert.name);

@@ -17,6 +17,49 @@ bool is_named_by_an_entry(const Result& result, const std::string& id) {
   return false;
 }
 
+// The end of the last period that began before `at`, and in which a partition was unavailable or had no consumer. Only
+// the periods that end until `limit` count.
+Instant end_of_interruptions(const Result& result, Instant at, Instant limit) {
+  Instant end = kEarliest;
+  for (const auto& [name, partition] : result.partitions)
+    for (const Span window : partition.windows)
+      if (window.begin <= at && window.end <= limit) end = std::max(end, window.end);
+  for (const auto& [name, group] : result.groups)
+    for (const ListedPause& pause : group.pauses)
+      if (pause.span.begin <= at && pause.span.end <= limit) end = std::max(end, pause.span.end);
+  return end;
+}
+
+// The time of the last interruption, failure, truncation or harmed record.
+Instant end_of_harm(const Result& result) {
+  Instant end = end_of_interruptions(result, kNever, kNever);
+  for (const StoryLine& line : result.story) {
+    const bool is_harm = line.findings.empty()
+                             ? !line.minor && (line.kind == StoryKind::bad || line.kind == StoryKind::cut)
+                             : result.findings[line.findings.front()].kind <= SymptomKind::duplicated;
+    if (is_harm) end = std::max(end, line.at);
+  }
+  return end;
+}
+
+bool is_relevant(const StoryLine& line, const Result& result, Instant harm_end) {
+  constexpr Duration kLongestRecovery = 1500ms, kLatestStartUp = 10s;
+  if (!line.is_in_timeline() || line.relevance == Relevance::routine) return false;
+  if (line.is_after_traffic && !line.is_entry && line.at > harm_end) return false;
+  if (line.type() == ClauseType::group_forms) return line.at >= kStart + kLatestStartUp;
+  return line.relevance == Relevance::always || !line.entry.empty() ||
+         end_of_interruptions(result, line.at, line.at + kLongestRecovery) >= line.at;
+}
+
+// A lesson's answer tells why its members join or leave.
+std::string row_text(StoryLine line, const TextOptions& options) {
+  for (StoryClause& reason : line.reasons)
+    if (options.lesson && (reason.decision == Decision::member_joined || reason.decision == Decision::member_left) &&
+        line.type() != ClauseType::rebalance_begin)
+      reason.type = ClauseType::detail;
+  return event_sentences(line, options.whole_story);
+}
+
 struct TimelineRow {
   const StoryLine* line = nullptr;  // of the first variant
   std::string text;
@@ -24,19 +67,21 @@ struct TimelineRow {
   std::vector<std::string> variants{};
 };
 
-constexpr Duration kSamePrintedTime = 100ms;
+constexpr Duration kSamePrintedTime = 100ms, kWidestRange = 3s;
 
 // Adds the events of a variant. An event joins a row of other variants that has its text and about its time.
-void add_timeline_rows(const Result& result, bool whole, std::vector<TimelineRow>& rows) {
+void add_timeline_rows(const Result& result, const TextOptions& options, std::vector<TimelineRow>& rows) {
+  const bool whole = options.whole_story;
+  const Instant harm_end = end_of_harm(result);
   std::size_t next = 0;  // the rows of this variant are before it
   for (const StoryLine& line : result.story) {
-    if (!whole && !line.is_in_timeline()) continue;
-    std::string text = event_sentences(line, whole);
+    if (!whole && !is_relevant(line, result, harm_end)) continue;
+    std::string text = row_text(line, options);
     if (!line.entry.empty() && (whole || is_named_by_an_entry(result, line.entry))) text += " <- " + line.entry;
     const auto shares = [&](std::size_t i) {
       const Duration spread = std::max(rows[i].last, line.at) - std::min(rows[i].first, line.at);
-      const Duration tolerance = whole || line.is_entry || i < next ? kSamePrintedTime / 2 : Duration{500ms};
-      return spread <= std::min(tolerance, result.simulated / 50) && rows[i].variants.back() != result.variant &&
+      const Duration tolerance = whole || i < next ? kSamePrintedTime / 2 : kWidestRange;
+      return spread <= std::min(tolerance, result.simulated / 20) && rows[i].variants.back() != result.variant &&
              rows[i].text == text;
     };
     std::size_t place = next;
@@ -57,12 +102,17 @@ void add_timeline_rows(const Result& result, bool whole, std::vector<TimelineRow
   }
 }
 
-// "~" marks a time that differs among the variants of the row.
-std::string time_column(const TimelineRow& row, std::size_t digits) {
-  const Duration half_unit = digits == 1 ? 50ms : digits == 2 ? 5ms : 0ms;
-  std::string text = clock_text(row.first + (row.last - row.first) / 2 + half_unit);
+std::string time_text(Instant at, std::size_t digits) {
+  std::string text = clock_text(at + (digits == 1 ? 50ms : digits == 2 ? 5ms : 0ms));
   if (const std::size_t point = text.find('.'); point != std::string::npos) text.erase(point + 1 + digits, 3 - digits);
-  return row.last - row.first > kSamePrintedTime ? "~" + text : text;
+  return text;
+}
+
+// The time, or the range of the times in the row's variants, such as "13.8-14.1 s".
+std::string time_column(const TimelineRow& row, std::size_t digits) {
+  const std::string first = time_text(row.first, digits), last = time_text(row.last, digits);
+  if (first == last) return first;
+  return first.find('.') == std::string::npos ? first + " - " + last : first.substr(0, first.find(' ')) + "-" + last;
 }
 
 // A very short run gets more than one decimal if that separates its events.
@@ -80,8 +130,9 @@ std::size_t time_digits(const std::vector<TimelineRow>& rows) {
 std::string story_text(const std::vector<Result>& variants, const TextOptions& options) {
   const Style style{options.coloured};
   std::vector<TimelineRow> rows;
-  for (const Result& result : variants) add_timeline_rows(result, options.whole_story, rows);
+  for (const Result& result : variants) add_timeline_rows(result, options, rows);
   std::string text = style(Colour::bold, say("story.title")) + "\n";
+  if (rows.empty() && options.lesson && !options.whole_story) return "";
   if (rows.empty()) return text + "  " + say("story.no-events") + "\n";
   const std::size_t digits = options.whole_story ? 3 : time_digits(rows);
   std::size_t clock = 0;

@@ -2,9 +2,8 @@
 
 #include <algorithm>
 #include <initializer_list>
-#include <map>
+#include <utility>
 
-#include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/coverage_text.hpp"
 #include "sim/present/terminal/style.hpp"
@@ -18,9 +17,10 @@
 namespace kafkasim::sim {
 namespace {
 
-std::string paragraph(const std::string& words, const TextOptions& options) {
+std::string paragraph(const std::string& words, const TextOptions& options, Colour colour = Colour::plain) {
   std::string text;
-  for (const std::string& line : wrap(words, options.columns - 2)) text += "  " + line + "\n";
+  for (const std::string& line : wrap(words, options.columns - 2))
+    text += "  " + Style{options.coloured}(colour, line) + "\n";
   return text;
 }
 
@@ -36,101 +36,114 @@ std::string heading(const std::vector<Result>& variants, const TextOptions& opti
   }
   const std::string right =
       say("summary.heading", {{"seed", std::to_string(first.seed)}, {"version", releases}, {"mode", mode}});
+  std::vector<std::string> lines = wrap(first.scenario, options.columns);
+  const std::size_t title_lines = lines.size();
+  if (options.lesson || options.all_figures)
+    for (const std::string& line : wrap(first.question, options.columns - 2)) lines.push_back("  " + line);
+  // The seed stands beside the first line that leaves room for it, or else in a line of its own.
+  std::size_t place = 0;
+  while (place < lines.size() && width(lines[place]) + 2 + width(right) > options.columns) ++place;
+  if (place == lines.size()) lines.emplace_back();
   std::string text;
-  const std::vector<std::string> title = wrap(first.scenario, options.columns);
-  for (const std::string& line : title) text += (text.empty() ? "" : "\n") + style(Colour::bold, line);
-  // Beside a title that leaves room for it, else below.
-  const std::size_t used = title.empty() ? 0 : width(title.back());
-  const bool beside = title.size() < 2 && used + 2 + width(right) <= options.columns;
-  if (!beside) text += '\n';
-  text += std::string(options.columns - (beside ? used : 0) - std::min(options.columns, width(right)), ' ') +
-          style(Colour::dim, right) + "\n";
-  return text + paragraph(first.question, options) + (options.lesson ? "" : paragraph(first.about, options));
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    text += style(i < title_lines ? Colour::bold : Colour::plain, lines[i]);
+    if (i == place)
+      text += std::string(options.columns - std::min(options.columns, width(lines[i]) + width(right)), ' ') +
+              style(Colour::dim, right);
+    text += '\n';
+  }
+  return options.all_figures && !options.lesson ? text + paragraph(first.about, options) : text;
 }
 
-// Who is who: names alone say little to those who have not read the file.
+// The settings in which the variants or the clients differ. Without --all, it explains only variants such as "a".
 std::string traits_text(const std::vector<Result>& variants, const TextOptions& options) {
-  constexpr std::size_t kMost = 12, kWidestName = 24;
-  std::vector<Trait> all;
+  constexpr std::size_t kWidestName = 24, kLongestArbitraryName = 2;
+  std::vector<const Trait*> traits;
+  bool is_needed = options.all_figures;
   for (const Result& result : variants)
-    for (const Trait& trait : result.traits)
-      if (!result.variant.empty() && trait.of == result.variant) all.push_back(trait);
-  for (const Trait& trait : variants.front().traits)  // of clients
-    if (variants.front().variant.empty() || trait.of != variants.front().variant) all.push_back(trait);
-  all.resize(std::min(all.size(), kMost));
+    for (const Trait& trait : result.traits) {
+      if (result.variant.empty() || trait.of != result.variant) continue;
+      traits.push_back(&trait);
+      is_needed = is_needed || trait.of.size() <= kLongestArbitraryName;
+    }
+  if (!is_needed) return "";
+  for (const Trait& trait : variants.front().traits)
+    if (options.all_figures && trait.of != variants.front().variant) traits.push_back(&trait);
   std::size_t left = 0;
-  for (const Trait& trait : all) left = std::max(left, std::min(width(trait.of), kWidestName));
+  for (const Trait* trait : traits) left = std::max(left, std::min(width(trait->of), kWidestName));
   std::string text;
-  for (const Trait& trait : all) {
-    const std::vector<std::string> lines = wrap(trait.text, options.columns - left - 5);
-    for (std::size_t i = 0; i < lines.size(); ++i)
-      text += "  " +
-              Style{options.coloured}(Colour::cyan, pad_right(i == 0 ? cut_start(trait.of, kWidestName) : "", left)) +
-              "   " + lines[i] + "\n";
+  for (const Trait* trait : traits) {
+    std::string name = cut_short(trait->of, kWidestName);
+    for (const std::string& line : wrap(trait->text, options.columns - left - 5))
+      text +=
+          "  " + Style{options.coloured}(Colour::cyan, pad_right(std::exchange(name, ""), left)) + "   " + line + "\n";
   }
   return text;
 }
 
 // The same line in several variants stands once, with the values side by side.
 struct TextLine {
-  int number = 0;  // in the file
   std::vector<const ExpectationResult*> by_variant;
+  const ExpectationResult* first = nullptr;
+
+  const ExpectationResult* failure() const {
+    for (const ExpectationResult* one : by_variant)
+      if (one != nullptr && !one->holds) return one;
+    return nullptr;
+  }
 };
 
-std::vector<std::pair<std::string, TextLine>> lines_of(const std::vector<Result>& variants) {
-  std::vector<std::pair<std::string, TextLine>> lines;
-  for (std::size_t v = 0; v < variants.size(); ++v) {
-    std::map<std::string, int> seen;
-    for (const ExpectationResult& one : variants[v].expectations) {
-      const std::string key = one.place + "\n" + one.text + "\n" + std::to_string(seen[one.place + one.text]++);
-      auto at = std::find_if(lines.begin(), lines.end(), [&](const auto& line) { return line.first == key; });
-      if (at == lines.end())
-        at = lines.insert(lines.end(),
-                          {key, {one.line, std::vector<const ExpectationResult*>(variants.size(), nullptr)}});
-      at->second.by_variant[v] = &one;
+// In the order of the file. An expectation that a variant checks several times has a line for each check.
+std::vector<TextLine> lines_of(const std::vector<Result>& variants) {
+  std::vector<TextLine> lines;
+  for (std::size_t variant = 0; variant < variants.size(); ++variant) {
+    for (const ExpectationResult& one : variants[variant].expectations) {
+      std::size_t place = 0;
+      while (place < lines.size() && lines[place].first->line <= one.line &&
+             (lines[place].by_variant[variant] != nullptr || lines[place].first->place != one.place ||
+              lines[place].first->text != one.text))
+        ++place;
+      if (place == lines.size() || lines[place].first->line > one.line)
+        lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(place),
+                     {std::vector<const ExpectationResult*>(variants.size()), &one});
+      lines[place].by_variant[variant] = &one;
     }
   }
-  stable_order(lines, [](const auto& a, const auto& b) { return a.second.number < b.second.number; });
   return lines;
 }
 
 constexpr std::size_t kStatusWidth = 8;  // "  FAIL  "
 
-std::string expectations_text(const std::vector<Result>& variants, const TextOptions& options) {
+std::string expectations_text(const std::vector<Result>& variants, bool with_passed, const TextOptions& options) {
   const Style style{options.coloured};
-  const auto lines = lines_of(variants);
+  std::vector<TextLine> lines;
+  for (const TextLine& line : lines_of(variants))
+    if (with_passed || line.failure() != nullptr) lines.push_back(line);
   std::size_t left = 0;
   const std::size_t most = options.columns > 60 ? options.columns - 36 : 24;
   const auto shown = [&](const TextLine& line) {
-    const ExpectationResult* first = nullptr;
     std::string which;
     std::size_t present = 0;
     for (std::size_t v = 0; v < variants.size(); ++v)
       if (line.by_variant[v] != nullptr) {
-        if (first == nullptr) first = line.by_variant[v];
         which += (which.empty() ? "" : ", ") + variants[v].variant;
         ++present;
       }
-    return (present < variants.size() ? which + ": " : "") + first->text;
+    return (present < variants.size() ? which + ": " : "") + line.first->text;
   };
-  for (const auto& [key, line] : lines)
+  for (const TextLine& line : lines)
     if (const std::size_t columns = width(shown(line)); columns <= most) left = std::max(left, columns);
   std::string text;
-  for (const auto& [key, line] : lines) {
-    bool holds = true;
+  for (const TextLine& line : lines) {
+    const bool holds = line.failure() == nullptr;
+    const std::string place = holds ? "" : line.first->place;
     std::vector<std::string> values;
-    std::string place;
-    for (const ExpectationResult* one : line.by_variant) {
-      if (one == nullptr) continue;
-      holds = holds && one->holds;
-      values.push_back(one->value);
-      place = one->place;
-    }
+    for (const ExpectationResult* one : line.by_variant)
+      if (one != nullptr) values.push_back(one->value);
     // Equal values of all variants stand once.
     if (std::all_of(values.begin(), values.end(), [&](const std::string& value) { return value == values.front(); }))
       values.resize(1);
     text += "  " + (holds ? style(Colour::green, "ok  ") : style(Colour::red, "FAIL")) + "  ";
-    if (holds) place.clear();
     const std::size_t behind = holds ? 0 : 3 + width(place);
     std::size_t wanted = 3 * (values.size() - 1);
     for (const std::string& value : values) wanted += width(value);
@@ -179,7 +192,6 @@ std::string load_text(const std::vector<Result>& variants, const TextOptions& op
 }
 
 std::string pending(const std::vector<Result>& variants, const TextOptions& options) {
-  const Style style{options.coloured};
   std::string text;
   for (const Result& result : variants) {
     if (result.pending.empty() || (options.lesson && result.cut_off)) continue;
@@ -189,8 +201,7 @@ std::string pending(const std::vector<Result>& variants, const TextOptions& opti
     Message line{result.cut_off ? "summary.pending-under-load" : "summary.pending",
                  {{"variant", variants.size() > 1 ? result.variant : ""}, {"work", std::move(work)}}};
     if (result.pending.size() > kShown) line.set({"more", result.pending.size() - kShown});
-    for (const std::string& part : wrap(line.text(), options.columns - 2))
-      text += "  " + style(Colour::yellow, part) + "\n";
+    text += paragraph(line.text(), options, Colour::yellow);
   }
   return text;
 }
@@ -198,6 +209,7 @@ std::string pending(const std::vector<Result>& variants, const TextOptions& opti
 struct ChecksVerdict {
   std::string text;
   Colour colour;
+  std::size_t checks;
 
   /// Whether an expectation has failed or is not judged, or a run has a warning.
   bool needs_attention() const { return colour != Colour::green; }
@@ -207,18 +219,17 @@ ChecksVerdict checks_verdict(const std::vector<Result>& variants) {
   constexpr std::size_t kMaxCheckWidth = 60;
   std::size_t held = 0, failed = 0;
   std::string first_failure;
-  for (const auto& [key, line] : lines_of(variants)) {
-    const auto failure = std::find_if(line.by_variant.begin(), line.by_variant.end(),
-                                      [](const ExpectationResult* one) { return one != nullptr && !one->holds; });
-    if (failure == line.by_variant.end())
+  for (const TextLine& line : lines_of(variants)) {
+    if (line.failure() == nullptr)
       ++held;
     else if (failed++ == 0)
-      first_failure = cut_short((*failure)->text, kMaxCheckWidth);
+      first_failure = cut_short(line.first->text, kMaxCheckWidth);
   }
-  const bool has_unjudged =
-      std::any_of(variants.begin(), variants.end(), [](const Result& result) { return result.has_unjudged(); });
-  const bool is_partial =
-      std::any_of(variants.begin(), variants.end(), [](const Result& result) { return result.is_partial(); });
+  bool has_unjudged = false, is_partial = false;
+  for (const Result& result : variants) {
+    has_unjudged = has_unjudged || result.has_unjudged();
+    is_partial = is_partial || result.is_partial();
+  }
   const std::size_t warnings = shown_warnings(variants).size();
   std::string verdict = say(is_partial                           ? "summary.checks.partial"
                             : held + failed == 0 && has_unjudged ? "summary.checks.none-judged"
@@ -229,13 +240,12 @@ ChecksVerdict checks_verdict(const std::vector<Result>& variants) {
                             {{"failed", failed}, {"count", held + failed}, {"check", first_failure}});
   if (warnings > 0) verdict += ", " + say("warning.count", {{"count", warnings}});
   const bool is_open = is_partial || has_unjudged || warnings > 0;
-  return {verdict, failed > 0 ? Colour::red : is_open ? Colour::yellow : Colour::green};
+  return {verdict, failed > 0 ? Colour::red : is_open ? Colour::yellow : Colour::green, held + failed};
 }
 
-// The fingerprints and the size of the runs. A verdict that needs attention is below the table instead.
-std::string totals_text(const std::vector<Result>& variants, const ChecksVerdict& verdict, const TextOptions& options) {
-  const Style style{options.coloured};
-  std::string prints, text;
+// The fingerprints and the size of the runs.
+std::string totals_text(const std::vector<Result>& variants, const TextOptions& options) {
+  std::string prints;
   std::uint64_t events = 0;
   Duration simulated{}, skipped{};
   for (const Result& result : variants) {
@@ -248,15 +258,7 @@ std::string totals_text(const std::vector<Result>& variants, const ChecksVerdict
                  {{"count", variants.size()}, {"list", prints}, {"time", simulated}, {"events", events}}};
   if (variants.size() > 1) totals.set({"runs", variants.size()});
   if (skipped >= 1min) totals.set({"skipped", Duration{skipped / 1min * 1min}});
-  const std::string run = totals.text();
-  if (!verdict.needs_attention()) {
-    text = "  " + style(verdict.colour, verdict.text);
-    if (2 + width(verdict.text) + 3 + width(run) <= options.columns)
-      return text + "   " + style(Colour::dim, run) + "\n";
-    text += '\n';
-  }
-  for (const std::string& part : wrap(run, options.columns - 2)) text += "  " + style(Colour::dim, part) + "\n";
-  return text;
+  return paragraph(totals.text(), options, Colour::dim);
 }
 
 // The harms of real applications, even if no expectation asks for them.
@@ -314,26 +316,14 @@ Result shown_safely(Result result) {
   return result;
 }
 
-std::string after_empty_line(std::string text) { return text.empty() ? text : "\n" + std::move(text); }
-
-// A lesson shows the assignment only if that is its subject.
-bool shows_assignment(const Result& result, const TextOptions& options) {
-  const auto is_about_it = [](const ExpectationResult& check) {
-    return check.text.find("assignment(") != std::string::npos;
-  };
-  return !options.lesson || options.all_figures ||
-         (result.shown.empty() && std::any_of(result.expectations.begin(), result.expectations.end(), is_about_it));
+// Whether the final assignment is the subject of the scenario.
+bool checks_assignment(const Result& result) {
+  for (const ExpectationResult& check : result.expectations)
+    if (check.text.find("assignment(") != std::string::npos) return result.shown.empty();
+  return false;
 }
 
 }  // namespace
-
-std::string cut_start(const std::string& name, std::size_t columns) {
-  if (width(name) <= columns) return name;
-  std::size_t begin = name.size();
-  for (std::size_t kept = 3; kept < columns;)
-    kept += (static_cast<unsigned char>(name[--begin]) & 0xC0) != 0x80 ? 1 : 0;
-  return "..." + name.substr(begin);
-}
 
 std::string warm_start_text(const std::vector<Result>& results, const TextOptions& options) {
   for (const Result& result : results)
@@ -342,10 +332,7 @@ std::string warm_start_text(const std::vector<Result>& results, const TextOption
 }
 
 std::string attention_text(const std::string& verdict, Colour colour, const TextOptions& options) {
-  std::string text;
-  for (const std::string& line : wrap(say("summary.checks.see-above", {{"verdict", verdict}}), options.columns - 2))
-    text += "  " + Style{options.coloured}(colour, line) + "\n";
-  return text;
+  return paragraph(say("summary.checks.see-above", {{"verdict", verdict}}), options, colour);
 }
 
 std::string commands_text(const Message& label, const std::vector<SuggestedCommand>& commands,
@@ -375,28 +362,24 @@ std::string summary_text(const std::vector<Result>& results, const TextOptions& 
   std::vector<Result> variants;
   for (const Result& result : results) variants.push_back(shown_safely(result));
   const ChecksVerdict verdict = checks_verdict(variants);
+  const bool all = options.all_figures;
   std::string text = heading(variants, options);
   for (const std::string& part :
        {traits_text(variants, options), story_text(variants, options), alerts_text(variants, options),
-        shows_assignment(variants.front(), options) ? assignment_table_text(variants, options) : "",
-        load_text(variants, options), charts_text(variants, options), result_text(variants, options),
-        options.lesson ? "" : expectations_text(variants, options), warnings_text(shown_warnings(variants), options),
-        coverage_text(variants, options),
-        pending(variants, options) + warm_start_text(variants, options) + totals_text(variants, verdict, options)})
-    text += after_empty_line(part);
-  const std::string last_lines =
-      (verdict.needs_attention() ? attention_text(verdict.text, verdict.colour, options) : "") +
-      commands_text({"summary.next"}, options.next, options);
-  const std::string answer =
-      options.lesson ? paragraph(say("summary.answer", {{"text", variants.front().about}}), options) : "";
-  if (!options.lesson || options.rows == 0 || options.all_figures)
-    return text + after_empty_line(answer) + after_empty_line(table_text(variants, options)) + last_lines;
-  // The question at the top has scrolled away. The shell's prompt takes the last row.
-  const std::string conclusion = paragraph(variants.front().question, options) + answer;
-  const std::string table = table_text(variants, options), screen = conclusion + table + last_lines;
-  const bool has_spare_row =
-      static_cast<std::size_t>(std::count(screen.begin(), screen.end(), '\n')) + 1 != options.rows;
-  return text + "\n" + conclusion + (has_spare_row ? "\n" : "") + table + last_lines;
+        all || checks_assignment(variants.front()) ? assignment_table_text(variants, options) : "",
+        load_text(variants, options), result_text(variants, options),
+        expectations_text(variants, all && !options.lesson, options) +
+            warnings_text(shown_warnings(variants), options) + coverage_text(variants, options) +
+            pending(variants, options),
+        all ? warm_start_text(variants, options) + totals_text(variants, options) : "",
+        options.lesson ? paragraph(say("summary.answer", {{"text", variants.front().about}}), options) : "",
+        table_text(variants, options)})
+    if (!part.empty()) text += "\n" + part;
+  if (verdict.needs_attention())
+    text += attention_text(verdict.text, verdict.colour, options);
+  else if (verdict.checks > 0 && !options.lesson)
+    text += paragraph(verdict.text, options, verdict.colour);
+  return text + commands_text({"summary.next"}, options.next, options);
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {
@@ -418,7 +401,7 @@ std::string quiet_text(const Result& raw, const TextOptions& options) {
 }
 
 std::string run_expectations_text(Result result, const TextOptions& options) {
-  return expectations_text({shown_safely(std::move(result))}, options);
+  return expectations_text({shown_safely(std::move(result))}, true, options);
 }
 
 }  // namespace kafkasim::sim

@@ -16,10 +16,8 @@ struct TextOptions {
   std::size_t columns = 110;
   std::vector<SuggestedCommand> next{};
   bool whole_story = false;  // lesser events too
-  bool all_figures = false;  // also the details, and each of many clients
-  bool lesson = false;       // the short form, which has the answer; only for a lesson whose checks all hold
-  bool unicode = false;      // the charts may use block characters
-  std::size_t rows = 0;      // the height of the terminal, which the end of a lesson should fit; 0 for no limit
+  bool all_figures = false;  // also the details, each of many clients, the passed checks and the fingerprints
+  bool lesson = false;       // it has the answer; only for a lesson whose checks all hold
 };
 
 /// Of one scenario: one result, or one for each of its variants (the story is told once, figures stand side by side).
@@ -44,11 +42,9 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 
 /// summary_story.cpp
 std::string story_text(const std::vector<Result>& variants, const TextOptions& options);
-/// summary_charts.cpp: one chart, if a run has an incident and the results have their series.
-std::string charts_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_alerts.cpp
 std::string alerts_text(const std::vector<Result>& variants, const TextOptions& options);
-/// summary_assignment.cpp: who reads what at the end, where groups are the subject.
+/// summary_assignment.cpp: the partitions of each member at the end. It is empty for a single consumer.
 std::string assignment_table_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_result.cpp
 std::string result_text(const std::vector<Result>& variants, const TextOptions& options);
@@ -59,8 +55,6 @@ std::string table_text(const std::vector<Result>& variants, const TextOptions& o
 std::string attention_text(const std::string& verdict, Colour colour, const TextOptions& options);
 /// The expectations of one run, with their values.
 std::string run_expectations_text(Result result, const TextOptions& options);
-/// Shortens a name at its start, because the names of variants often differ only at their end.
-std::string cut_start(const std::string& name, std::size_t columns);
 
 /// The line that mentions `start: warm`, if one of the runs needs it.
 std::string warm_start_text(const std::vector<Result>& results, const TextOptions& options);

@@ -9,7 +9,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kSectionWidth = 12, kCellGap = 2, kMinLabelWidth = 22, kMaxLabelWidth = 56;
+constexpr std::size_t kSectionWidth = 12, kCellGap = 2, kMinLabelWidth = 22, kMaxLabelWidth = 56, kMaxNarrowCell = 14;
 
 // Where a heading breaks into two lines: after the separator that is nearest to its middle. It is 0 without one.
 std::size_t heading_break(const std::string& heading) {
@@ -24,6 +24,7 @@ std::size_t heading_break(const std::string& heading) {
 struct TableShape {
   bool has_section_column;
   bool wraps_headings;
+  bool stacks_wide_cells;  // a line of `show` with a long list has a line for each column
 };
 
 class TableLayout {
@@ -33,22 +34,31 @@ class TableLayout {
         has_sections_{table.lines.back().section != TableSection::scenario},
         margin_{!has_sections_ ? 2 : 2 + (shape.has_section_column ? kSectionWidth : 2)},
         room_{options.columns},
+        stacks_{shape.stacks_wide_cells},
         style_{options.coloured},
         widths_(table.columns.size()) {
     for (std::size_t i = 0; i < widths_.size(); ++i) {
       const std::size_t at = shape.wraps_headings ? heading_break(table.columns[i]) : 0;
       widths_[i] = std::max(width(table.columns[i].substr(0, at)), width(table.columns[i].substr(at)));
-      for (const TableLine& line : table.lines) widths_[i] = std::max(widths_[i], width(line.cells[i]));
-      widths_[i] = std::min(widths_[i], room_ - std::min(room_ / 2, margin_ + kMinLabelWidth + kCellGap));
+      for (const TableLine& line : table.lines)
+        if (!is_stacked(line)) widths_[i] = std::max(widths_[i], width(line.cells[i]));
+      const std::size_t widest = room_ - std::min(room_ / 2, margin_ + kMinLabelWidth + kCellGap);
+      is_whole_ = is_whole_ && widths_[i] <= widest;
+      widths_[i] = std::min(widths_[i], widest);
     }
-    for (const TableLine& line : table.lines) left_ = std::max(left_, indent_of(line) + width(line.label));
+    for (const TableLine& line : table.lines)
+      if (!is_stacked(line)) left_ = std::max(left_, indent_of(line) + width(line.label));
   }
+
+  /// Whether print() has needed only one block, and has cut no cell.
+  bool is_whole() const { return is_whole_; }
 
   std::string print() {
     std::size_t blocks = 1;
     const auto block_size = [&] { return (widths_.size() + blocks - 1) / blocks; };
     const std::size_t min_left = std::min(left_, margin_ + kMinLabelWidth);
     while (block_size() > 1 && min_left + widest_block(block_size()) > room_) ++blocks;
+    is_whole_ = is_whole_ && blocks == 1;
     left_ =
         std::min({std::max(left_, width(table_.title)), margin_ + kMaxLabelWidth, room_ - widest_block(block_size())});
     for (first_ = 0; first_ < widths_.size(); first_ = end_) {
@@ -64,6 +74,12 @@ class TableLayout {
  private:
   std::size_t indent_of(const TableLine& line) const { return margin_ + (line.kind == RowKind::part ? 2 : 0); }
 
+  bool is_stacked(const TableLine& line) const {
+    for (const std::string& text : line.cells)
+      if (stacks_ && line.kind == RowKind::shown && width(text) > kMaxNarrowCell) return true;
+    return false;
+  }
+
   std::size_t width_of(std::size_t first, std::size_t end) const {
     std::size_t sum = 0;
     for (std::size_t i = first; i < std::min(end, widths_.size()); ++i) sum += kCellGap + widths_[i];
@@ -77,7 +93,8 @@ class TableLayout {
   }
 
   std::string cell(const std::string& text, std::size_t column) const {
-    return pad_left(cut_short(text, widths_[column]), kCellGap + widths_[column]);
+    const std::string cut = cut_short(text, widths_[column]);
+    return table_.aligns_left ? std::string(kCellGap, ' ') + cut : pad_left(cut, kCellGap + widths_[column]);
   }
 
   void print_line(std::string line, Colour colour = Colour::plain) {
@@ -104,6 +121,13 @@ class TableLayout {
     const std::size_t indent = indent_of(row);
     std::string margin = begins_section ? "  " + section_title(row.section) : "", line;
     if (margin_ < kSectionWidth) print_line(std::exchange(margin, ""));
+    if (is_stacked(row)) {
+      print_wrapped(row.label, pad_right(margin, indent));
+      for (std::size_t i = first_; i < end_; ++i)
+        print_wrapped(table_.columns[i] + (table_.columns[i].empty() ? "" : ": ") + row.cells[i],
+                      std::string(indent + 2, ' '));
+      return;
+    }
     if (indent + width(row.label) <= left_) {
       line = pad_right(margin, indent) + row.label;
     } else {
@@ -112,51 +136,38 @@ class TableLayout {
     }
     line = pad_right(line, left_);
     for (std::size_t i = first_; i < end_; ++i) {
-      const bool is_harm = row.kind == RowKind::problem && row.cells[i] != "0" && row.cells[i] != "-";
+      const bool is_harm = row.kind == RowKind::problem && !row.cells[i].starts_with('0') && row.cells[i] != "-";
       line += style_(is_harm ? Colour::red : Colour::plain, cell(row.cells[i], i));
     }
     std::string note;
     if (end_ == widths_.size())
       for (const std::string& part : row.notes) note += (note.empty() ? "" : "; ") + part;
-    const bool is_beside = !note.empty() && left_ + width_of(first_, end_) + width(note) + 4 <= room_;
-    print_line(line + style_(Colour::dim, is_beside ? "  (" + note + ")" : ""));
+    const std::size_t used = left_ + (table_.aligns_left ? kCellGap + width(row.cells[0]) : width_of(first_, end_));
+    const bool is_beside = !note.empty() && used + width(note) + 4 <= room_;
+    print_line(line + style_(Colour::dim, !is_beside ? "" : (table_.aligns_left ? " (" : "  (") + note + ")"));
     if (!note.empty() && !is_beside) print_note(note, indent + 2);
   }
 
+  void print_wrapped(const std::string& text, std::string margin, Colour colour = Colour::plain) {
+    for (const std::string& line : wrap(text, room_ - width(margin))) {
+      print_line(margin + line, colour);
+      margin.assign(width(margin), ' ');
+    }
+  }
+
   void print_note(const std::string& note, std::size_t indent) {
-    for (const std::string& line : wrap("(" + note + ")", room_ - indent))
-      print_line(std::string(indent, ' ') + line, Colour::dim);
+    print_wrapped("(" + note + ")", std::string(indent, ' '), Colour::dim);
   }
 
   const PrintedTable& table_;
   bool has_sections_;
   std::size_t margin_, room_, left_ = 0;  // `left_` is the width of the margin and the labels
+  bool stacks_, is_whole_ = true;
   std::size_t first_ = 0, end_ = 0;       // the columns of the current block
   Style style_;
   std::vector<std::size_t> widths_;
   std::string text_;
 };
-
-// Removes the lines of `show` if their texts, such as lists, would widen the columns of all other lines.
-std::vector<TableLine> take_wide_shown_lines(std::vector<TableLine>& lines) {
-  std::size_t widest_shown = 0, widest_other = 12;
-  for (const TableLine& line : lines)
-    for (const std::string& text : line.cells) {
-      std::size_t& widest = line.kind == RowKind::shown ? widest_shown : widest_other;
-      widest = std::max(widest, width(text));
-    }
-  std::vector<TableLine> shown, others;
-  for (TableLine& line : lines)
-    (line.kind == RowKind::shown && widest_shown > widest_other ? shown : others).push_back(std::move(line));
-  lines = std::move(others);
-  return shown;
-}
-
-std::string tables_text(PrintedTable table, const TextOptions& options) {
-  const PrintedTable shown{say("summary.shown"), table.columns, take_wide_shown_lines(table.lines)};
-  if (shown.lines.empty()) return layout_text(table, options);
-  return layout_text(shown, options) + (table.lines.empty() ? "" : layout_text(table, options));
-}
 
 }  // namespace
 
@@ -170,21 +181,31 @@ std::string section_title(TableSection section) {
 std::string layout_text(const PrintedTable& table, const TextOptions& options) {
   if (table.lines.empty())
     return Style{options.coloured}(Colour::bold, table.title) + "\n  " + say("summary.no-measurements") + "\n";
-  static constexpr TableShape kShapes[] = {{true, false}, {true, true}, {false, false}, {false, true}};
-  const auto lines = [](const std::string& text) { return std::count(text.begin(), text.end(), '\n'); };
+  static constexpr TableShape kShapes[] = {{true, false, false}, {true, true, false}, {false, false, false},
+                                           {false, true, false}, {true, false, true}, {true, true, true},
+                                           {false, false, true}, {false, true, true}};
+  constexpr std::ptrdiff_t kCostOfBlocks = 100'000;
   std::string best;
-  for (const TableShape shape : kShapes)
-    if (std::string text = TableLayout{table, shape, options}.print(); best.empty() || lines(text) < lines(best))
-      best = std::move(text);
+  std::ptrdiff_t best_cost = 0;
+  for (const TableShape shape : kShapes) {
+    TableLayout layout{table, shape, options};
+    std::string text = layout.print();
+    const std::ptrdiff_t cost = std::count(text.begin(), text.end(), '\n') + (layout.is_whole() ? 0 : kCostOfBlocks);
+    if (!best.empty() && cost >= best_cost) continue;
+    best = std::move(text);
+    best_cost = cost;
+  }
   return best;
 }
 
 std::string measurements_text(std::span<const Result> runs, std::size_t seeds, const TextOptions& options) {
-  return tables_text(measurement_table(runs, seeds, options.all_figures), options);
+  return layout_text(measurement_table(runs, seeds, options.all_figures ? TableRows::all : TableRows::standard),
+                     options);
 }
 
 std::string table_text(const std::vector<Result>& variants, const TextOptions& options) {
-  return measurements_text(variants, 1, options);
+  const TableRows rows = options.all_figures ? TableRows::all : options.lesson ? TableRows::lesson : TableRows::summary;
+  return layout_text(measurement_table(variants, 1, rows), options);
 }
 
 }  // namespace kafkasim::sim

@@ -13,7 +13,7 @@ namespace kafkasim::sim {
 std::string section_title(TableSection section);
 
 /// Uses the shape that needs the fewest lines. It can wrap labels and headings, give each section a line of its own,
-/// and continue the columns in further blocks. It never leaves out a line.
+/// and put long lists below their labels. Only if the columns still do not fit, it continues them in further blocks.
 std::string layout_text(const PrintedTable& table, const TextOptions& options);
 
 /// The table of these runs, which has `seeds` results for each variant in turn.

@@ -9,6 +9,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/table_cells.hpp"
+#include "sim/record/result/table/summary_rows.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -31,6 +32,7 @@ struct ClientCells {
   bool is_visible = false;       // in some run
   std::string metric{};
   Dimension dimension = Dimension::any;
+  std::string remark{};  // its values in the rows that this row stands for
 };
 
 struct CollectedRow {
@@ -38,6 +40,7 @@ struct CollectedRow {
   ClientSide side;
   std::string label;
   std::vector<ClientCells> clients{};
+  bool is_printed = false;
 };
 
 // Clients that have the same values in a row.
@@ -69,33 +72,49 @@ bool merge_close_times(std::vector<EqualClients>& entries) {
 
 class TableLines {
  public:
-  TableLines(std::span<const Result> runs, std::size_t seeds, bool details)
-      : columns_{runs, seeds}, runs_{runs.size()}, seeds_{seeds}, details_{details} {
+  TableLines(std::span<const Result> runs, std::size_t seeds, TableRows rows)
+      : columns_{runs, seeds},
+        runs_{runs.size()},
+        seeds_{seeds},
+        details_{rows == TableRows::all},
+        is_summary_{rows < TableRows::standard && !runs.front().outside},
+        is_lesson_{rows == TableRows::lesson} {
     for (std::size_t run = 0; run < runs.size(); ++run)
-      for (const Measurement& measurement : measurements_of(runs[run])) collect(measurement, run);
+      for (const Measurement& measurement : measurements_of(runs[run])) collect(measurement, runs[run], run);
     stable_order(rows_, [](const CollectedRow& a, const CollectedRow& b) { return a.type < b.type; });
   }
 
   PrintedTable build(bool plain) {
     table_ = {seeds_ > 1 ? say("summary.seeds.title", {{"seeds", seeds_}}) : say("summary.measurements"),
               plain ? columns_.data_headings() : columns_.headings()};
+    table_.aligns_left = is_summary_ && runs_ == 1;
+    if (is_summary_) shorten();
     for (CollectedRow& row : rows_) {
       std::erase_if(row.clients, [](const ClientCells& client) { return !client.is_visible; });
-      if (row.clients.empty()) continue;
+      if (row.clients.empty() || !row.is_printed) continue;
       if (row.type->kind == RowKind::note)
         add_notes(row);
       else if (plain)
         add_data_lines(row);
-      else if (row.clients.size() > kMaxSeparateClients && !details_)
+      else if (is_folded(row))
         add_folded_line(row);
       else
         add_lines(row);
     }
+    if (is_summary_) add_line_without_disorder();
     return std::move(table_);
   }
 
  private:
-  void collect(const Measurement& measurement, std::size_t run) {
+  // A line of `show` without a label adds the row of the figure that it names.
+  static bool is_asked_for(const Measurement& measurement, const Result& result) {
+    for (const ShownValue& shown : result.shown)
+      if (shown.label == shown.expression && shown.label == figure_call(measurement.type->figure, measurement.client))
+        return true;
+    return false;
+  }
+
+  void collect(const Measurement& measurement, const Result& result, std::size_t run) {
     const ClientSide side = side_of_role(measurement.role);
     const std::string side_key = std::to_string(static_cast<int>(side));
     const std::string key = side_key + std::string{measurement.type->name} + " " + measurement.qualifier;
@@ -114,9 +133,158 @@ class TableLines {
     cells.dimension = measurement.shown != nullptr ? measurement.shown->dimension : measurement.type->dimension();
     if (measurement.role == ClientRole::real_group && measurement.value.is_none())
       cells.cells[run].own_text = say("summary.not-measured");
-    if (measurement.level > (details_ ? RowLevel::details : RowLevel::table) || std::exchange(cells.is_visible, true))
-      return;
+    const bool is_asked = is_summary_ && is_asked_for(measurement, result);
+    if (!is_summary_ || is_asked || is_summary_row(measurement, result, is_lesson_))
+      rows_[row_place->second].is_printed = true;
+    if (measurement.level > (details_ ? RowLevel::details : RowLevel::table) && !is_asked) return;
+    if (std::exchange(cells.is_visible, true)) return;
     if (places_.try_emplace(side_key + "\n" + client, 0).second) ++clients_by_side_[static_cast<std::size_t>(side)];
+  }
+
+  // A lesson has only the worst client of a short time, and also that of each time and peak if it shows its own
+  // figures.
+  bool is_folded(const CollectedRow& row) const {
+    if (details_ || row.clients.size() == 1) return false;
+    if (row.clients.size() > kMaxSeparateClients) return true;
+    if (!is_lesson_ || adds_up(row.type->kind)) return false;
+    if (rows_.front().type->kind == RowKind::shown) return true;
+    return row.type->kind == RowKind::time && highest_value(row) < Duration{100ms}.count();
+  }
+
+  // Returns null unless the row is printed.
+  CollectedRow* printed_row(Figure figure) {
+    for (CollectedRow& row : rows_)
+      if (row.type->figure == figure && row.is_printed) return &row;
+    return nullptr;
+  }
+
+  bool has_printed_row(TableSection section) const {
+    for (const CollectedRow& row : rows_)
+      if (row.type->section == section && row.is_printed) return true;
+    return false;
+  }
+
+  // Moves the values of a single run's row into the remarks of another row.
+  void join_rows(Figure main, Figure other) {
+    CollectedRow *row = printed_row(main), *joined_row = printed_row(other);
+    if (row == nullptr || joined_row == nullptr) return;
+    if (is_folded(*row)) {
+      joined_row->is_printed = rows_.front().type->kind != RowKind::shown;
+      return;
+    }
+    for (ClientCells& source : joined_row->clients)
+      for (ClientCells& client : row->clients) {
+        if (client.client != source.client || !client.is_visible || !std::exchange(source.is_visible, false)) continue;
+        const std::int64_t number = source.cells.front().value.number;
+        if (source.cells.front().value.is_none()) continue;
+        if (!client.remark.empty()) client.remark += ", ";
+        client.remark += other == Figure::pause_sum ? say("summary.row.pause-sum", {{"time", Duration{number}}})
+                         : other == Figure::peak_committed_lag ? say("summary.row.committed-lag", {{"lag", number}})
+                                                               : say("summary.row.rebalances", {{"count", number}});
+      }
+  }
+
+  // The row of the lost records takes over the acknowledged ones if all variants have the same number. A lesson
+  // omits them otherwise.
+  void join_acknowledged() {
+    CollectedRow* row = printed_row(Figure::acked);
+    if (row == nullptr) return;
+    row->is_printed = !is_lesson_;
+    for (const ClientCells& client : row->clients)
+      for (const TableCell& cell : client.cells)
+        if (cell.value.number != client.cells.front().value.number) return;
+    row->is_printed = false;
+    acknowledged_ = row;
+  }
+
+  // A 0 must not lead the section if records are missing for another reason.
+  void move_zero_lost_down() {
+    std::size_t place = 0;
+    while (place < rows_.size() && rows_[place].type->figure != Figure::lost) ++place;
+    if (place == rows_.size() || highest_value(rows_[place]) > 0) return;
+    for (; place + 1 < rows_.size() && rows_[place + 1].type->section == TableSection::durability; ++place)
+      std::swap(rows_[place], rows_[place + 1]);
+  }
+
+  static std::int64_t highest_value(const CollectedRow& row) {
+    std::int64_t highest = 0;
+    for (const ClientCells& client : row.clients)
+      for (const TableCell& cell : client.cells) highest = std::max(highest, cell.value.number);
+    return highest;
+  }
+
+  // The standard row that has the figure and the values of a line of `show`, and replaces it. It is null if the label
+  // of the line tells clients apart, or if the user has chosen it.
+  CollectedRow* repeated_row(const CollectedRow& shown) {
+    const ClientCells& own = shown.clients.front();
+    const bool has_label = shown.label != own.metric;
+    const std::size_t open = own.metric.rfind('(');
+    if ((has_label && !is_lesson_) || open == std::string::npos) return nullptr;
+    const std::size_t begin = own.metric.starts_with("max(") && open > 4 ? 4 : 0;
+    const FigureRow* figure = figure_of_metric(own.metric.substr(begin, open - begin));
+    for (CollectedRow& row : rows_) {
+      if (row.type->kind == RowKind::shown) continue;
+      for (const ClientCells& client : row.clients)
+        if (client.is_visible && client.metric == shown.label) return &row;
+      if (figure == nullptr || figure->section != row.type->section || row.clients.size() > 1 ||
+          !row.clients.front().is_visible)
+        continue;
+      bool is_equal = figure == row.type || figure->section == TableSection::latency;
+      for (std::size_t run = 0; run < runs_; ++run)
+        is_equal = is_equal && own.cells[run].value.number == row.clients.front().cells[run].value.number;
+      if (is_equal && has_label && row.type->figure != Figure::acked) return &row;
+    }
+    return nullptr;
+  }
+
+  // Turns the standard table into that of the summary.
+  void shorten() {
+    for (CollectedRow& row : rows_)
+      if (CollectedRow* standard = row.type->kind == RowKind::shown ? repeated_row(row) : nullptr) {
+        standard->is_printed = true;
+        row.is_printed = false;
+      }
+    for (CollectedRow& row : rows_) {
+      if (has_printed_row(row.type->section) || row.type->section == TableSection::scenario) continue;
+      // A section without a harm keeps its first row. Order has a line for all its rows, unless that would be false.
+      const bool is_order = row.type->section == TableSection::order;
+      const bool is_disorder = is_order && row.type->kind == RowKind::problem && highest_value(row) > 0;
+      for (ClientCells& client : row.clients) {
+        client.is_visible = client.is_visible || is_disorder;
+        if (client.is_visible && (is_disorder || !is_order) && row.type->section != TableSection::other)
+          row.is_printed = true;
+      }
+    }
+    move_zero_lost_down();
+    join_acknowledged();
+    if (runs_ > 1) return;
+    join_rows(Figure::pause, Figure::pause_sum);
+    join_rows(Figure::pause, Figure::rebalances_after_start_up);
+    join_rows(Figure::peak_lag, Figure::peak_committed_lag);
+  }
+
+  void add_line_without_disorder() {
+    if (table_.lines.empty() || has_printed_row(TableSection::order)) return;
+    auto place = table_.lines.begin();
+    while (place != table_.lines.end() && place->section < TableSection::order) ++place;
+    if (place == table_.lines.begin() || std::prev(place)->section != TableSection::durability) return;
+    table_.lines.insert(place, {TableSection::order, RowKind::problem, say("summary.row.in-order"),
+                                std::vector<std::string>(runs_, "0")});
+  }
+
+  // Adds the number of records that these clients got acknowledged to a line of lost records. All count if it is null.
+  void add_acknowledged(TableLine& line, const std::vector<std::string>* names) const {
+    std::int64_t total = 0;
+    for (const ClientCells& client : acknowledged_->clients)
+      if (names == nullptr || std::find(names->begin(), names->end(), client.client) != names->end())
+        total += client.cells.front().value.number;
+    const std::string text = say("summary.row.of-total", {{"part", runs_ == 1 ? line.cells[0] : ""}, {"total", total}});
+    if (runs_ == 1)
+      line.cells.front() = text;
+    else if (line.label.ends_with(')'))
+      line.label.insert(line.label.size() - 1, "; " + text);
+    else
+      line.label += " (" + text + ")";
   }
 
   std::size_t clients_on_side(const CollectedRow& row) const {
@@ -145,6 +313,7 @@ class TableLines {
     std::map<std::string, std::size_t> by_text;
     for (const ClientCells& client : row.clients) {
       ReducedCells reduced = columns_.reduce(row.type->kind, client.cells);
+      if (!client.remark.empty()) reduced.notes.push_back(client.remark);
       const auto [place, is_new] =
           by_text.try_emplace(joined(columns_.texts(reduced)) + joined(reduced.notes), entries.size());
       if (is_new) entries.push_back({{}, std::move(reduced)});
@@ -153,11 +322,15 @@ class TableLines {
     return entries;
   }
 
+  static bool is_zero(const EqualClients& entry) {
+    for (const TableCell& cell : entry.reduced.cells)
+      if (cell.value.number != 0) return false;
+    return true;
+  }
+
   // A count that several clients share must not look like their total.
   std::string client_names(const CollectedRow& row, const EqualClients& entry) const {
-    const auto is_zero = [](const TableCell& cell) { return cell.value.number == 0; };
-    const bool is_clear = entry.names.size() == 1 || row.type->kind == RowKind::time ||
-                          std::all_of(entry.reduced.cells.begin(), entry.reduced.cells.end(), is_zero);
+    const bool is_clear = entry.names.size() == 1 || row.type->kind == RowKind::time || is_zero(entry);
     if (entry.names.size() == clients_on_side(row)) return is_clear ? "" : say("summary.client.each");
     std::string names;
     for (const std::string& client : entry.names) names += (names.empty() ? "" : ", ") + client;
@@ -168,8 +341,11 @@ class TableLines {
     std::vector<EqualClients> entries = equal_clients(row);
     const bool is_approximate = entries.size() > 1 && !details_ && merge_close_times(entries);
     for (const EqualClients& entry : entries) {
-      for (std::string& cell : add_line(row, client_names(row, entry), entry.reduced).cells)
+      TableLine& line = add_line(row, client_names(row, entry), entry.reduced);
+      for (std::string& cell : line.cells)
         if (is_approximate) cell.insert(0, "~");
+      if (row.type->figure == Figure::lost && acknowledged_ != nullptr && (entry.names.size() == 1 || is_zero(entry)))
+        add_acknowledged(line, &entry.names);
     }
   }
 
@@ -184,7 +360,8 @@ class TableLines {
     const bool names_worst = runs_ == 1 && cells.front().value.number > 0;
     const Message clients{adds_up(row.type->kind) ? "summary.client.total" : "summary.client.worst",
                           {{"count", row.clients.size()}, {"name", names_worst ? worst->client : ""}}};
-    add_line(row, clients.text(), columns_.reduce(row.type->kind, cells));
+    TableLine& line = add_line(row, clients.text(), columns_.reduce(row.type->kind, cells));
+    if (row.type->figure == Figure::lost && acknowledged_ != nullptr) add_acknowledged(line, nullptr);
   }
 
   // The variants and the seeds in which a note applies to a client.
@@ -227,8 +404,9 @@ class TableLines {
 
   VariantColumns columns_;
   std::size_t runs_, seeds_;
-  bool details_;
+  bool details_, is_summary_, is_lesson_;
   std::vector<CollectedRow> rows_;
+  const CollectedRow* acknowledged_ = nullptr;  // if the lines of the lost records have its values
   std::map<std::string, std::size_t> places_;  // of the rows and their clients, while they are collected
   std::array<std::size_t, static_cast<std::size_t>(ClientSide::count)> clients_by_side_{};
   PrintedTable table_;
@@ -236,12 +414,12 @@ class TableLines {
 
 }  // namespace
 
-PrintedTable measurement_table(std::span<const Result> runs, std::size_t seeds, bool details) {
-  return TableLines{runs, seeds, details}.build(false);
+PrintedTable measurement_table(std::span<const Result> runs, std::size_t seeds, TableRows rows) {
+  return TableLines{runs, seeds, rows}.build(false);
 }
 
-PrintedTable measurement_data(std::span<const Result> runs, std::size_t seeds, bool details) {
-  return TableLines{runs, seeds, details}.build(true);
+PrintedTable measurement_data(std::span<const Result> runs, std::size_t seeds, TableRows rows) {
+  return TableLines{runs, seeds, rows}.build(true);
 }
 
 }  // namespace kafkasim::sim

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <vector>
@@ -27,12 +28,20 @@ struct PrintedTable {
   std::vector<std::string> columns;  // their headings
   std::vector<TableLine> lines{};
   std::vector<std::string> notes{};
+  bool aligns_left = false;  // it has one column, whose cells can have several numbers
 };
 
-/// `runs` has `seeds` results for each variant in turn. `details` adds all other figures, and folds no clients.
-PrintedTable measurement_table(std::span<const Result> runs, std::size_t seeds, bool details);
+enum class TableRows : std::uint8_t {
+  summary,   // see is_summary_row(); related figures can share a line. Real applications get `standard`.
+  lesson,    // the same without the lines of `show` that repeat a row
+  standard,  // see RowLevel::table
+  all,       // it also folds no clients
+};
+
+/// `runs` has `seeds` results for each variant in turn.
+PrintedTable measurement_table(std::span<const Result> runs, std::size_t seeds, TableRows rows);
 /// The same table for CSV. Each client has its own line and is not in the label. Each cell has a plain number, a word
 /// or nothing, and times are in milliseconds.
-PrintedTable measurement_data(std::span<const Result> runs, std::size_t seeds, bool details);
+PrintedTable measurement_data(std::span<const Result> runs, std::size_t seeds, TableRows rows);
 
 }  // namespace kafkasim::sim

@@ -16,8 +16,7 @@ struct Terminal {
   std::istream* in = nullptr;  // the user's answers in a drill; only a drill needs it
   bool in_is_terminal = false;
   bool out_is_terminal = false;
-  bool unicode = false;  // the locale uses UTF-8
-  int rows = 0;          // the height of `out`; 0 if it is unknown or no terminal
+  int rows = 0;  // the height of `out`; 0 if it is unknown or no terminal
 };
 
 }  // namespace kafkasim::sim

@@ -128,6 +128,8 @@ class Filler {
       one.keyed = spec.key.kind != KeySpec::Kind::none;
       one.awaits_followers = spec.config.acks == Acks::all;
       one.resends = history->pending_resends + (spec.on_failure == OnSendFailure::resend ? one["failed"] : 0);
+      for (const auto& [producer, median] : view_.timeline().medians_before_fault)
+        if (producer == host->index) one.median_before_fault = median;
       Duration outage{one["gap"]};
       for (const auto& [tp, gap] : history->gap_by_partition)
         outage = std::max(outage, outages_of(view_, host->index, tp).longest(view_.now()));
@@ -492,6 +494,7 @@ Result measure_run(const Simulation& simulation, const Verdict& verdict, LagMete
     for (const ControllerTerm& term : view.controllers().terms())
       result.controllers.push_back({view.host(term.host).name, term.epoch, {term.begin, term.end}});
   result.seed = scenario.seed;
+  result.has_fault = view.timeline().has_fault;
   result.has_broker_fault = has_broker_fault(view);
   result.fingerprint = outcome_fingerprint(simulation.fingerprint(), view, verdict);
   result.events_fingerprint = simulation.fingerprint().hex();

@@ -108,6 +108,7 @@ struct RecordFigures : Figures<result_fields::kProducer> {
   bool keyed = false;                                         // the records have keys
   bool awaits_followers = true;                               // acks=all
   std::int64_t resends = 0;                                   // the sends of failed or pending records
+  std::optional<Duration> median_before_fault;                // of the produce latency
   bool outside = false;  // of a real application: its requests show only some of these figures
 
   /// Adds up the counts, and keeps the longer of each time.
@@ -331,6 +332,7 @@ struct Result {
   std::vector<Anomaly> anomalies;
   std::shared_ptr<const MonitoringFigures> monitoring;  // null without alert rules
   std::shared_ptr<const OutsideFigures> outside;        // null without real applications
+  bool has_fault = false;                               // of the timeline; not in the document
   bool has_broker_fault = false;                        // not in the document
   std::shared_ptr<const Coverage> coverage;             // null unless the run was stopped or focused
   std::vector<std::string> pending;

@@ -32,6 +32,7 @@ enum class ClauseType : std::uint8_t {
   finalize_rejected,
   real_application,  // what the requests of a real application show
   fenced,
+  unfenced,
   leader,
   no_leader,
   elected_while_down,
@@ -45,12 +46,15 @@ enum class ClauseType : std::uint8_t {
   group_forms,
   group_empty,
   dead_letters,
+  truncation,
+  slowdown_end,
   // Reasons.
   decision,
   fault,
   role,           // of the host that a timeline entry has chosen
   error,          // the result of a call
   no_controller,  // an admin request had to wait for a controller
+  new_session,    // a broker's session began again without a heartbeat
   detail,         // any other reason that did not trigger the event
 };
 
@@ -74,6 +78,13 @@ std::vector<StoryClause> story_clauses(const Message& message, ClauseType type =
 /// The clauses as one message.
 Message joined_message(const std::vector<StoryClause>& parts);
 
+/// When the section Timeline of the summary prints a line that is not minor.
+enum class Relevance : std::uint8_t {
+  always,
+  if_it_ends_a_wait,  // a machine returns to the cluster
+  routine,            // never: another line implies it, or it is a client's usual reaction
+};
+
 struct StoryLine {
   Instant at{};
   StoryKind kind = StoryKind::action;
@@ -90,13 +101,15 @@ struct StoryLine {
   bool minor = false;                   // it is repeated, or a detail by its kind
   bool is_entry = false;                // it is the start or the end of a timeline entry
   bool is_reaction = false;             // it reacts to the other lines of its event, so it follows them
+  Relevance relevance = Relevance::always;
+  bool is_after_traffic = false;
   std::vector<std::string> variants{};  // the variants that have this line
 
   /// The type of its first event.
   ClauseType type() const { return events.empty() ? ClauseType::other : events.front().type; }
   Message message() const { return joined_message(events); }
   Message reason() const { return joined_message(reasons); }
-  /// Whether the summary's timeline shows the line. Its only findings are the exceptions that stop a client.
+  /// Whether the line is one of the run's main events. Its only findings are the exceptions that stop a client.
   bool is_in_timeline() const;
   /// The message, and how often it repeats.
   std::string text() const;

@@ -62,7 +62,7 @@ enum class RowKind : std::uint8_t {
   note,   // a sentence below the table
 };
 
-/// When the summary has the row.
+/// When the standard table has the row. The summary of `run` prints a part of that table: see summary_rows.hpp.
 enum class RowPresence : std::uint8_t {
   fixed,
   if_not_zero,
@@ -152,7 +152,7 @@ struct FigureValue {
   ClientRole role = ClientRole::none;
   std::string client{};
   std::int64_t amount = 0;        // a count, nanoseconds, or a whole percentage
-  bool in_summary = true;         // otherwise the summary has it only with --metrics all, or beside another run
+  bool in_summary = true;         // otherwise it is a detail, or it only repeats another figure
   std::size_t client_number = 0;  // it rises in the order of the scenario
 };
 

@@ -293,6 +293,9 @@ KAFKASIM_FIGURE(unconsumed, lag, count, kQueue, "queued without a consumer",
   "The messages at the end in a queue that has no consumers.")
 
 // Latency
+KAFKASIM_FIGURE(median_latency_before_fault, latency, time, kProducers, "send to ack, median before the fault",
+  "The median of the produce latency of the records that were acknowledged before the timeline's first fault.",
+  .presence = fixed, .why = Kind::latency)
 KAFKASIM_FIGURE(median_latency, latency, time, kProducers, "send to ack, median",
   "The median of the produce latency, from send() to the acknowledgement.",
   .presence = fixed, .harm = wait, .why = Kind::latency, .related = "latency")

@@ -155,12 +155,19 @@ bool ends_no_fault(const View& view, const Entry& entry) {
          });
 }
 
+void record_medians_before_fault(World& world) {
+  for (const auto& [host, producer] : world.history.producers())
+    if (producer.latency.count() > 0)
+      world.timeline.medians_before_fault.emplace_back(host, producer.latency.percentile(50, 100));
+}
+
 }  // namespace
 
 bool apply_and_record(World& world, std::size_t index) {
   const View view{world};
   const Entry& entry = world.scenario().timeline[index];
   EntryState& state = world.timeline.entries[index];
+  if (entry.verb().fault && !std::exchange(world.timeline.has_fault, true)) record_medians_before_fault(world);
   bool is_idle = false;
   const auto miss = [&](EntryObstacle obstacle) {
     is_idle = true;

@@ -134,9 +134,13 @@ struct Timeline {
   bool over = false;                  // every entry has run; what the last one did may still show
   Instant traffic_end = kNever;
   std::vector<std::int64_t> backlogs;  // of each group at that time
+  bool has_fault = false;              // a fault has been injected
+  /// The median produce latency of each producer that had an acknowledgement before the first fault.
+  std::vector<std::pair<HostIndex, Duration>> medians_before_fault;
 
   friend bool operator==(const Timeline&, const Timeline&) = default;
-  FIELDS(entries, checks, unfinished, catching, latest, latest_at, imminent_crash, over, traffic_end, backlogs)
+  FIELDS(entries, checks, unfinished, catching, latest, latest_at, imminent_crash, over, traffic_end, backlogs,
+         has_fault, medians_before_fault)
 };
 
 }  // namespace kafkasim::sim

@@ -16,9 +16,9 @@ namespace {
 
 // A picture is about 1,000 points wide, and a chart of the summary 60 characters. Many clients get fewer intervals,
 // which limits the memory.
-std::int64_t flow_resolution(const Scenario& scenario, bool complete) {
+std::int64_t flow_resolution(const Scenario& scenario) {
   const std::int64_t clients = std::ssize(scenario.consumers) + std::ssize(scenario.producers) + 1;
-  return std::clamp<std::int64_t>(50'000 / clients, 100, complete ? 1000 : 200);
+  return std::clamp<std::int64_t>(50'000 / clients, 100, 1000);
 }
 
 // The records of a run from its `from`-th to before its `to`-th.
@@ -66,10 +66,9 @@ bool uses_sticky_partitioner(const ProducerSpec& spec) {
 
 }  // namespace
 
-FlowRecorder::FlowRecorder(const World& world, const FileChoice& range, bool complete)
+FlowRecorder::FlowRecorder(const World& world, const FileChoice& range)
     : range_{range},
-      complete_{complete},
-      resolution_{flow_resolution(world.scenario(), complete)},
+      resolution_{flow_resolution(world.scenario())},
       planned_{world.scenario().duration.value_or(Duration{})} {
   if (range_.to == kNever) range_.to = kStart + planned_;
   next_ = next_edge(kStart);
@@ -238,7 +237,7 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
   Flows flows{{}, {grid.edges.begin() + 1, grid.edges.end()}, last_send_ < kStart ? kNever : last_send_};
   if (planned_ > Duration{} && last_send_ > kStart + planned_)
     flows.traffic_end = kStart + planned_;  // pipelines go on
-  for (std::size_t i = 0; i < (complete_ ? clients_.size() : world.scenario().consumers.size()); ++i) {
+  for (std::size_t i = 0; i < clients_.size(); ++i) {
     Flow& flow = clients_[i].flow;
     add_flow_marks(view, verdict, grid, clients_[i]);
     std::vector<Instant> own_cuts = cuts;
@@ -249,10 +248,9 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
     for (const LatencyRow& row : flow.latency)
       if (row.slowest_arrived != kNeverArrives && (started >= flow.latency.back().to || row.to > started))
         flow.slowest = std::max(flow.slowest, row.slowest_arrived);
-    if (complete_) flow.waiting = waiting_rows(grid, clients_[i]);
+    flow.waiting = waiting_rows(grid, clients_[i]);
     if (flow.is_group) flow.lag_gaps = lag.gaps(i);
-    if (flow.is_group && complete_ && Duration{clients_[i].total(FlowInterval::blocked_ns)} < 1s)
-      add_slow_partitions(i, flow);
+    if (flow.is_group && Duration{clients_[i].total(FlowInterval::blocked_ns)} < 1s) add_slow_partitions(i, flow);
     flows.clients.push_back(std::move(flow));
   }
   add_real_groups(view, flows);

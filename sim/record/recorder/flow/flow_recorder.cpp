@@ -90,7 +90,6 @@ void FlowRecorder::noted(const World& world, HostIndex producer, const Note& not
     client.intervals.back().counts[FlowInterval::left_producer] += payload->records;
   };
   for (const Reader& reader : readers_of(world, payload->partition)) count(clients_[reader.group]);
-  if (!complete_) return;
   FlowCounts& client = clients_[senders_.at(producer).client];
   count(client);
   for (const RecordRun& run : payload->runs) add(client, run, FlowInterval::arrived, world.now());
@@ -164,7 +163,6 @@ void FlowRecorder::sample(const View& view) {
   for (std::size_t group = 0; group < view.scenario().consumers.size(); ++group) {
     const GroupId id{static_cast<std::int32_t>(group)};
     clients_[group].flow.lag.push_back(lag_sum(view, id, LagKind::committed).value_or(-1));
-    if (!complete_) continue;
     auto& counts = clients_[group].intervals.back().counts;
     counts[FlowInterval::backlog] =
         lag_sum(view, id, LagKind::backlog).value_or(0) + dropped_before_a_commit(view.history().group(id));
@@ -173,8 +171,8 @@ void FlowRecorder::sample(const View& view) {
     for (const ConsumerDriver& member : view.members(id))
       if (member.member.workers.threads > 0) counts[FlowInterval::in_workers] += member.work.unprocessed;
   }
-  if (complete_) sample_producers(view);
-  if (complete_ && view.outside() != nullptr) sample_real_groups(view);
+  sample_producers(view);
+  if (view.outside() != nullptr) sample_real_groups(view);
 }
 
 void FlowRecorder::sample_producers(const View& view) {

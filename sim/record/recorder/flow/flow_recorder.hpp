@@ -21,8 +21,8 @@ struct Verdict;
 /// A record is one call of send(). Copies that the client's retries have written count as the same record.
 class FlowRecorder : public EventObserver {
  public:
-  /// `range` gets the most intervals. Without `complete`, it records only the latency and the lag of the groups.
-  FlowRecorder(const World& world, const FileChoice& range, bool complete);
+  /// `range` gets the most intervals.
+  FlowRecorder(const World& world, const FileChoice& range);
   ~FlowRecorder() override;
 
   bool watches(std::size_t note_kind) const override { return note_kind == kNoteKind<BatchAcked>; }
@@ -76,7 +76,6 @@ class FlowRecorder : public EventObserver {
   void add_real_groups(const View& view, Flows& flows);
 
   FileChoice range_;
-  bool complete_;
   std::int64_t resolution_;             // the number of intervals in `range_`
   Duration planned_;                    // the duration of the scenario, or 0
   std::vector<Instant> edges_{kStart};  // the starts of the intervals

@@ -115,6 +115,7 @@ class RunMeasurements : MeasurementList {
     const LatencyFigures* latency = find_figures(result_.produce_latency, name);
     if (latency == nullptr) return {};
     add_latency(Figure::median_latency, *latency);
+    if (figures.median_before_fault) add_time(Figure::median_latency_before_fault, *figures.median_before_fault);
     // The highest parts of several instances would not add up.
     if (const SplitFigures* parts = find_figures(result_.latency_split, name);
         parts != nullptr && latency->count > 0 && name == without_instance(name))
@@ -219,7 +220,12 @@ class RunMeasurements : MeasurementList {
   void group_latency(const StartUpFigures& later) {
     add_latency(Figure::median_end_to_end, later.latency);
     add_latency(Figure::median_time_to_processed, later.time_to_processed);
-    show_if(later.has_late_processing(), {Figure::median_time_to_processed, Figure::max_time_to_processed});
+    show_if(later.has_late_processing(), {Figure::median_time_to_processed});
+    if (later.time_to_processed.count > 0) {
+      Measurement& slowest = add_time(Figure::max_time_to_processed, later.time_to_processed.max);
+      slowest.level = RowLevel::table;
+      slowest.is_repetition = !later.has_late_processing();
+    }
     add_latency(Figure::median_all_deliveries, later.all_deliveries);
     hide_if(later.all_deliveries.count <= later.latency.count,
             {Figure::median_all_deliveries, Figure::p99_all_deliveries, Figure::max_all_deliveries});
@@ -248,15 +254,25 @@ class RunMeasurements : MeasurementList {
 
   // The schema versions that the client's processes write, or read with each version of their own.
   void schemas(const std::string& client) {
-    std::map<std::pair<std::string, std::int64_t>, std::set<std::int64_t>> uses;
+    std::vector<const SchemaUse*> uses;
     for (const SchemaUse& use : result_.schemas)
-      if (matches_client(use.client, client)) uses[{use.topic, use.reader}].insert(use.version);
-    for (const auto& [use, versions] : uses) {
-      std::string list;
-      for (const std::int64_t version : versions) list += (list.empty() ? "v" : ", v") + std::to_string(version);
-      add(Figure::schemas, Value::word(list), use.first + (use.second == 0 ? "" : ".v" + std::to_string(use.second)),
-          {use.second == 0 ? "summary.row.schemas-written" : "summary.row.schemas-read",
-           {{"topic", use.first}, {"own", use.second}}});
+      if (matches_client(use.client, client)) uses.push_back(&use);
+    stable_order(uses, [](const SchemaUse* a, const SchemaUse* b) {
+      return a->topic != b->topic     ? a->topic < b->topic
+             : a->reader != b->reader ? a->reader < b->reader
+                                      : a->version < b->version;
+    });
+    std::string list;
+    for (std::size_t i = 0; i < uses.size(); ++i) {
+      const SchemaUse& use = *uses[i];
+      const bool is_last = i + 1 == uses.size() || uses[i + 1]->topic != use.topic || uses[i + 1]->reader != use.reader;
+      if (is_last || uses[i + 1]->version != use.version)
+        list += (list.empty() ? "v" : ", v") + std::to_string(use.version);
+      if (!is_last) continue;
+      add(Figure::schemas, Value::word(std::exchange(list, "")),
+          use.topic + (use.reader == 0 ? "" : ".v" + std::to_string(use.reader)),
+          {use.reader == 0 ? "summary.row.schemas-written" : "summary.row.schemas-read",
+           {{"topic", use.topic}, {"own", use.reader}}});
     }
   }
 
@@ -347,7 +363,7 @@ std::vector<FigureValue> figure_values(const Result& result) {
   for (const Measurement& row : measurements_of(result))
     if (row.type->is_metric && row.value.is_number())
       values.push_back({row.type->figure, row.role, row.client, row.value.number / row.value.divisor,
-                        row.level == RowLevel::table, row.client_number});
+                        row.level == RowLevel::table && !row.is_repetition, row.client_number});
   return values;
 }
 

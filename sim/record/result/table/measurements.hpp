@@ -1,4 +1,4 @@
-// The list of the figures of one run. The summary prints it, and every other command reads it.
+// The list of the figures of one run, which every command reads.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 namespace kafkasim::sim {
 
 enum class RowLevel : std::uint8_t {
-  table,
+  table,    // the standard table, which --table, --seeds and sweeps print
   details,  // with --metrics all
   hidden,   // it is printed only beside the value of another run
 };
@@ -27,6 +27,7 @@ struct Measurement {
   Message own_label{};                // replaces the label of the type
   std::size_t client_number = 0;      // as in FigureValue
   const ShownValue* shown = nullptr;  // the line of `show` in the Result
+  bool is_repetition = false;         // it is in the table although another row has about the same value
 
   /// The field `name` in result.json.
   std::string name() const;

@@ -3,8 +3,6 @@
 #include "sim/analysis/story/story.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/table_lines.hpp"
-#include "sim/record/recorder/flow/flow.hpp"
-#include "sim/record/result/incident.hpp"
 #include "tests/sim/present/terminal/result_sample.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/snapshot.hpp"
@@ -57,7 +55,8 @@ TEST_CASE("a group without a committed offset has no committed lag", "[report]")
   uncommitted.lag.front().second = caught_up.lag.front().second = {};
   caught_up.lag.front().second.measured = true;
   uncommitted.variant = "uncommitted";
-  const PrintedTable table = measurement_table(std::vector{sample_result(), uncommitted, caught_up}, 1, false);
+  const PrintedTable table =
+      measurement_table(std::vector{sample_result(), uncommitted, caught_up}, 1, TableRows::standard);
   CHECK(cells_of_rows(table, {Figure::peak_committed_lag}) ==
         std::vector<std::vector<std::string>>{{"17,180", "-", "0"}});
   CHECK(table.notes == std::vector{"uncommitted: " + say("summary.note.no-commit")});
@@ -69,7 +68,7 @@ TEST_CASE("the summary shows the compression ratio, and says when it assumed the
   given.records.front().second.compressed_bytes = 250;
   Result assumed = given;
   assumed.records.front().second.assumes_payload = true;
-  const auto cells = cells_of_rows(measurement_table(std::vector{sample_result(), given, assumed}, 1, true),
+  const auto cells = cells_of_rows(measurement_table(std::vector{sample_result(), given, assumed}, 1, TableRows::all),
                                    {Figure::compression_ratio, Figure::assumed_payload});
   CHECK(cells == std::vector<std::vector<std::string>>{{"-", "25 %", "25 %"}, {"-", "-", "json"}});
 }
@@ -90,7 +89,7 @@ TEST_CASE("long names leave measures and values whole", "[report]") {
   const std::string text = summary_text({result}, options);
   INFO(text);
   CHECK(text.find("europe-production") != std::string::npos);
-  CHECK(text.find(" 4,004\n") != std::string::npos);
+  CHECK(text.find(" 4,004 of ") != std::string::npos);
   CHECK(text.find("...") == std::string::npos);
 }
 
@@ -216,7 +215,8 @@ TEST_CASE("the assignment has each variant, also if they do not fit side by side
 TEST_CASE("names are explained before the story uses them", "[report]") {
   Result result = sample_result();
   result.traits = {{"careful", "acks=all"}, {"hasty", "acks=1"}};
-  CHECK(summary_text({result}, {}).find("\n\n  careful   acks=all\n  hasty     acks=1\n\n") != std::string::npos);
+  CHECK(summary_text({result}, {.all_figures = true}).find("\n\n  careful   acks=all\n  hasty     acks=1\n\n") !=
+        std::string::npos);
 }
 
 TEST_CASE("an event that only some variants have names them", "[report]") {
@@ -236,26 +236,6 @@ TEST_CASE("colours only when wanted", "[report]") {
   TextOptions coloured;
   coloured.coloured = true;
   CHECK(summary_text({sample_result()}, coloured).find("\x1b[31mFAIL\x1b[0m") != std::string::npos);
-}
-
-TEST_CASE("a text chart rises with the lag, and marks the fault at its time", "[summary]") {
-  Result result;
-  result.simulated = 60s;
-  result.delivery.emplace_back("g", DeliveryFigures{});
-  result.story.push_back({kStart + 30s, StoryKind::fault, {}});
-  result.start_ups.emplace_back("g", StartUpFigures{}).second.max_lag = 700;
-  const auto flows = std::make_shared<Flows>();
-  flows->clients.push_back({"g", true});
-  for (int second = 0; second < 60; ++second) {
-    flows->sample_times.push_back(kStart + second * 1s + 500ms);
-    flows->clients[0].lag.push_back(second < 30 ? 0 : 700);
-  }
-  result.flows = flows;
-  CHECK(charts_text({result}, {}) == "");  // the run has no incident
-  result.incidents.push_back({.span = {kStart + 30s, kStart + 60s}});
-  const std::string text = charts_text({result}, {});
-  CHECK(text.find(std::string(30, '_') + std::string(30, '#')) != std::string::npos);
-  CHECK(text.find(" " + std::string(30, '-') + "^" + std::string(29, '-')) != std::string::npos);
 }
 
 }  // namespace kafkasim::sim
