@@ -40,8 +40,11 @@ bool has_broker(const std::vector<BrokerId>& brokers, BrokerId id) {
   return std::count(brokers.begin(), brokers.end(), id) > 0;
 }
 
-// The change that takes the leadership from a broker, or else its place in the ISR, by the end of the wait. It can be
-// a little before the sample, because the brokers learn of it later.
+// A timeout can end a wait before its fault has had its consequence.
+Instant last_consequence(Chain chain) { return later(std::max(chain.until, chain.fault->end.at), 1s); }
+
+// The change that takes the leadership from a broker, or else its place in the ISR, because of the chain's fault. It
+// can be a little before the sample, because the brokers learn of it later.
 const PartitionFact* removal_of(Chain chain, TopicPartition tp, HostIndex host, bool as_leader) {
   const BrokerId broker = chain.analyzer.index.host_fact(host).broker;
   const auto has_role = [&](const PartitionRegistration& state) {
@@ -49,7 +52,7 @@ const PartitionFact* removal_of(Chain chain, TopicPartition tp, HostIndex host, 
   };
   const PartitionFact* removal = nullptr;
   for (const PartitionFact& fact : chain.analyzer.index.partition_facts(tp).changes) {
-    if (fact.stamp.at > later(chain.until, 1s) || (removal != nullptr && fact.stamp.at > chain.at)) break;
+    if (fact.stamp.at > last_consequence(chain) || (removal != nullptr && fact.stamp.at > chain.at)) break;
     if (has_role(fact.change.after))
       removal = nullptr;
     else if (has_role(fact.change.before))
@@ -183,7 +186,7 @@ ListedCause failed_leader(Chain chain) {
   const DecisionId expiry = removal == nullptr ? std::nullopt
                                                : chain.decision(wait->host, {Decision::broker_session_expired},
                                                                 removal->stamp.at - 1s, removal->stamp.at);
-  if (removal == nullptr || (!ends_process(fault.kind) && !expiry))
+  if (removal == nullptr || (removal->stamp.at > fault.end.at && !ends_process(fault.kind) && !expiry))
     return worded(about(index, "cause.leader-kept", wait->partition,
                         {host, {"condition", condition(fault)}, {"from", fault.begin.at}, {"to", fault.end.at}}),
                   wait->partition);
@@ -223,8 +226,7 @@ ListedCause failed_follower(Chain chain) {
   if (fault.kind != ImpairmentKind::partitioned && fault.host != wait->peer) return {};
   const PartitionFact* removal = removal_of(chain, wait->partition, wait->peer, false);
   const MessageArgument state{"condition", condition(fault, "cause.from-leader")};
-  if (removal != nullptr && removal->stamp.at <= fault.end.at &&
-      removal->change.after.leader == removal->change.before.leader)
+  if (removal != nullptr && (removal->stamp.at <= fault.end.at || ends_process(fault.kind)))
     return worded(about(index, "cause.follower", wait->partition, {host, state, {"at", removal->stamp.at}}),
                   wait->partition);
   return worded(about(index, "cause.follower-kept", wait->partition,
@@ -295,8 +297,9 @@ ListedCause member_session(Chain chain) {
                                  request != nullptr && index.host_fact(request->host).kind == HostFact::Kind::consumer;
   if (session == nullptr && !is_isolated_owner) return {};
   const HostIndex member = session != nullptr ? session->host : request->host;
-  const DecisionId removal = chain.decision(
-      member, {Decision::member_session_expired, Decision::member_rejoin_timed_out}, chain.at, later(chain.until, 1s));
+  const DecisionId removal =
+      chain.decision(member, {Decision::member_session_expired, Decision::member_rejoin_timed_out}, chain.at,
+                     session != nullptr ? last_consequence(chain) : later(chain.until, 1s));
   if (removal)
     return removed_member(chain, member, index.facts.decisions[*removal],
                           session != nullptr && session->kind == WaitKind::session);
