@@ -51,10 +51,10 @@ FAULTS = [
     (FOLLOWER, "add_fix('topics.t.assignment=[[1, 2]]')", {"target"}),
     (FOLLOWER, "with_set('broker.session')['saved'] -= 1", {"seeds"}),
     (FOLLOWER, "answer['reruns'][0]['message']['args']['left']['args']['time'] *= 2", {"without"}),
-    (FOLLOWER, "answer['headline']['args']['time'] /= 2", {"harm"}),
+    (FOLLOWER, "answer['amount'] /= 2", {"harm"}),
     (TWO_FAULTS, "", set()),
     (TWO_FAULTS, "answer['reruns'][0]['message']['args']['entries'].pop()", {"faults"}),
-    (TWO_FAULTS, "answer['headline']['args']['count'] -= 1", {"harm"}),
+    (TWO_FAULTS, "answer['amount'] -= 1", {"harm"}),
     (TWO_FAULTS, "with_set('acks')['costs'][0]['message']['args']['figure']['args']['to'] += 1", {"figure"}),
 ]
 

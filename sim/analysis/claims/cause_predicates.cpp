@@ -111,6 +111,24 @@ bool lost_role(In in) {
   return false;
 }
 
+// The operand is `leader`, `isr` or `member`. The host did not lose that role between the stated times.
+bool kept_role(In in) {
+  const auto is_during = [&](Instant at) { return time(in, "from") < at && at < time(in, "to"); };
+  const BrokerId id = broker(in, first_name(in.clause, "host"));
+  if (in.operand == "member") {
+    for (const DecisionFact& fact : in.run.facts.decisions)
+      if (fact.decided.decision == Decision::member_session_expired && fact.subject == process(in) &&
+          is_during(fact.stamp.at))
+        return false;
+    return true;
+  }
+  for (const PartitionFact& fact : changes(in))
+    if (is_during(fact.stamp.at) &&
+        (in.operand == "leader" ? fact.change.after.leader != id : !has(fact.change.after.isr, id)))
+      return false;
+  return true;
+}
+
 // The operand is `leader`, or else the argument with the minimum of the ISR.
 bool was_unavailable(In in) {
   const PartitionFact* first = nullptr;
@@ -256,6 +274,7 @@ constexpr Predicate kAll[] = {
     {"had_condition", false, had_condition},
     {"was_cut", false, was_cut},
     {"lost_role", false, lost_role},
+    {"kept_role", false, kept_role},
     {"was_unavailable", false, was_unavailable},
     {"lacked_controller", false, lacked_controller},
     {"was_cut_from_controller", false, was_cut_from_controller},

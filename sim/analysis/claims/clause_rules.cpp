@@ -37,9 +37,9 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
 
     // The short causes of a wait.
     {"had_condition:host lost_role:leader", "cause.leader"},
-    {"had_condition:host leads:host", "cause.leader-kept"},
+    {"had_condition:host leads:host kept_role:leader", "cause.leader-kept"},
     {"had_condition:host lost_role:isr", "cause.follower"},
-    {"had_condition:host in_isr:host", "cause.follower-kept"},
+    {"had_condition:host in_isr:host kept_role:isr", "cause.follower-kept"},
     {"in_isr:host leads:leader was_cut_from_controller:leader", "cause.isr-not-changed"},
     {"in_isr:host had_fault", "cause.slow-follower"},
     {"was_unavailable:minimum", "cause.min-isr"},
@@ -51,7 +51,8 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"timed_out", "cause.request-timeout"},
     {"had_condition:peer", "cause.no-response"},
     {"had_condition:host removed_member", "cause.member"},
-    {"had_condition:host", "cause.member-kept cause.stopped cause.no-members"},
+    {"had_condition:host kept_role:member", "cause.member-kept"},
+    {"had_condition:host", "cause.stopped cause.no-members"},
     {"removed_member", "cause.new-member-id"},
     {"missed_poll", "cause.late-poll cause.long-record cause.long-poll"},
     {"has_parts", "cause.rebalance"},

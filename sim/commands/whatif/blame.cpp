@@ -114,7 +114,7 @@ class BlameReport {
     // Any change of a run moves a count a little, so an entry that is not blamed must do more.
     const std::int64_t notable = is_time(symptom_.kind) ? baseline_ / 5 : baseline_ / 2;
     const bool has_value = !symptom_.metric.empty() || !trial.expectation_value.empty();
-    if (symptom_.expectation ? trial.removes_symptom : *trial.remaining == 0 && !is_time(symptom_.kind))
+    if (symptom_.expectation ? trial.removes_symptom : *trial.remaining == 0)
       sufficient_.insert(effect.entry);
     else if (effect.kind == EntryEffect::Kind::moves && baseline_ - *trial.remaining > (blamed ? 0 : notable))
       blame_.statements.push_back(value_without("why.falls", alone, trial));

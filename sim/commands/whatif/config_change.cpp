@@ -111,6 +111,9 @@ class Placeholders {
       if (entry.is<verbs::Elect>() && entry.get<verbs::Elect>().unclean) unclean_election_ = path_name(scenario, entry);
     values_ = timeline_placeholders(scenario);
     values_.merge(design_values(scenario, producer_, group_, topic_));
+    for (const std::string& partition : finding.partition_names)
+      if (std::string& groups = values_["quiet topic"]; group_ != nullptr && groups.empty())
+        groups = own_group_for(partition.substr(0, partition.rfind('-')), *group_, scenario);
     values_["reader"] = group_ != nullptr ? group_->name : first_group_of(topic, scenario);
     throttled_move_ = move_with_lowest_throttle(scenario);
     if (throttled_move_ != nullptr) throttled_move_name_ = path_name(scenario, *throttled_move_);

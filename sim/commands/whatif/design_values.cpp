@@ -122,30 +122,6 @@ std::string throttle_entry(const TopicSpec& topic, std::int64_t replicas, const 
          std::to_string(share * 3 / 2 / kStep * kStep) + " } }";
 }
 
-// The group keeps the quiet topic, so the reruns measure the wait of that topic's records. The new group has the
-// library, the members and the processing time of the old one.
-std::string own_group_for(const std::string& quiet, const GroupSpec& group, const Scenario& scenario) {
-  constexpr std::int64_t kTimesTheRecords = 10;
-  const MemberSpec& member = group.prototype;
-  std::string others;
-  std::int64_t busy = 0;
-  for (const std::string& topic : group.topics) {
-    if (topic == quiet) continue;
-    others += (others.empty() ? "" : ", ") + topic;
-    busy += topic_traffic(topic, scenario).records_per_1000s;
-  }
-  const std::int64_t own = topic_traffic(quiet, scenario).records_per_1000s;
-  if (own == 0 || busy < kTimesTheRecords * own || group.share() || member.pipeline.on() ||
-      !group.applications.empty() || member.process.kind != DistributionSpec::Kind::constant)
-    return "";
-  const std::int64_t micros = member.process.first / 1000;
-  return "{ " + group.name + ": { topics: [" + quiet + "] }, " + group.name + "-busy: { topics: [" + others + "]" +
-         (member.config.client.is_librdkafka() ? ", client: librdkafka" : "") +
-         (group.members.size() > 1 ? ", members: " + std::to_string(group.members.size()) : "") +
-         ", process: " + (micros % 1000 == 0 ? std::to_string(micros / 1000) + "ms" : std::to_string(micros) + "us") +
-         " } }";
-}
-
 void add_one_more_replica(const TopicSpec& topic, int replicas, const ClusterSpec& cluster, PlaceholderValues& values) {
   const bool needs_broker = replicas >= cluster.brokers;
   if (needs_broker) values["one more broker"] = std::to_string(cluster.brokers + 1);
@@ -184,8 +160,31 @@ PlaceholderValues design_values(const Scenario& scenario, const ProducerSpec* pr
   if (producer != nullptr) add_design_values(*producer, scenario, values);
   if (group != nullptr) add_design_values(*group, scenario, values);
   if (topic != nullptr) add_design_values(*topic, scenario, values);
-  if (group != nullptr && topic != nullptr) values["quiet topic"] = own_group_for(topic->name, *group, scenario);
   return values;
+}
+
+// The group keeps the quiet topic, so the reruns measure the wait of that topic's records. The new group has the
+// library, the members and the processing time of the old one.
+std::string own_group_for(const std::string& quiet, const GroupSpec& group, const Scenario& scenario) {
+  constexpr std::int64_t kTimesTheRecords = 10;
+  const MemberSpec& member = group.prototype;
+  std::string others;
+  std::int64_t busy = 0;
+  for (const std::string& topic : group.topics) {
+    if (topic == quiet) continue;
+    others += (others.empty() ? "" : ", ") + topic;
+    busy += topic_traffic(topic, scenario).records_per_1000s;
+  }
+  const std::int64_t own = topic_traffic(quiet, scenario).records_per_1000s;
+  if (own == 0 || busy < kTimesTheRecords * own || group.share() || member.pipeline.on() ||
+      !group.applications.empty() || member.process.kind != DistributionSpec::Kind::constant)
+    return "";
+  const std::int64_t micros = member.process.first / 1000;
+  return "{ " + group.name + ": { topics: [" + quiet + "] }, " + group.name + std::string{kBusyGroupSuffix} +
+         ": { topics: [" + others + "]" + (member.config.client.is_librdkafka() ? ", client: librdkafka" : "") +
+         (group.members.size() > 1 ? ", members: " + std::to_string(group.members.size()) : "") +
+         ", process: " + (micros % 1000 == 0 ? std::to_string(micros / 1000) + "ms" : std::to_string(micros) + "us") +
+         " } }";
 }
 
 std::vector<std::vector<int>> filled_assignment(const TopicSpec& topic, std::size_t replicas,

@@ -12,6 +12,9 @@ namespace kafkasim::sim {
 
 using PlaceholderValues = std::map<std::string_view, std::string>;
 
+/// The name of the group that takes the busy topics of another group ends with it.
+inline constexpr std::string_view kBusyGroupSuffix = "-busy";
+
 /// Each pointer may be null. The placeholders are:
 ///
 ///   {unhashed} {by key}          the producer, if it bypasses the partitioner, and the choice that uses it again
@@ -33,11 +36,14 @@ using PlaceholderValues = std::map<std::string_view, std::string>;
 ///   {uncompressed}               the producer, if it does not compress
 ///   {short session}              the group, if it uses the classic protocol with a session of at most 10 s
 ///   {throttle}                   an entry that limits followers to 1.5 times their share of the topic's traffic
-///   {quiet topic}                the groups, with the topics other than this one in a new group, if it has little
-///   traffic {across racks}               the topic's explicit assignment, with its replicas in as many racks as
-///   possible {final partitions}           the number of partitions after the timeline has added some
+///   {across racks}               the topic's explicit assignment, with its replicas in as many racks as possible
+///   {final partitions}           the number of partitions after the timeline has added some
 PlaceholderValues design_values(const Scenario& scenario, const ProducerSpec* producer, const GroupSpec* group,
                                 const TopicSpec* topic);
+
+/// The value of `consumers` with which the group keeps only the topic `quiet`. It is empty unless that topic has much
+/// less traffic than the group's other topics.
+std::string own_group_for(const std::string& quiet, const GroupSpec& group, const Scenario& scenario);
 
 /// The topic's explicit assignment, in which each partition takes brokers up to `last_broker` until it has `replicas`.
 std::vector<std::vector<int>> filled_assignment(const TopicSpec& topic, std::size_t replicas,

@@ -47,6 +47,7 @@ namespace kafkasim::sim {
 ///   {more voters}               the next odd number of controllers, and {more servers} of ZooKeeper servers
 ///   {separate}                  "false", if the controllers run on combined nodes
 ///   {unused} {calm}             a topic without a producer, and negligible disk stalls
+///   {quiet topic}               the groups, with a new one for the other topics, if a waiting topic is quiet
 ///   {at once}                   the entry that restarts processes at the same time
 ///
 /// design_values.hpp lists further placeholders.

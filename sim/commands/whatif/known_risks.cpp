@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/commands/whatif/design_values.hpp"
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/common/text/number_format.hpp"
 
@@ -91,7 +92,6 @@ constexpr RiskRow kRiskRows[] = {
     {{"max.in.flight.requests.per.connection>"}, "risk.retries"},
     {{"max.in.flight.requests.per.connection<"}, "risk.fewer-requests"},
     {{"timeline.throttle="}, "risk.throttle"},
-    {{"consumers="}, "risk.own-id"},
     {{"partition.assignment.strategy="}, "risk.assignor"},
     {{"group.protocol=consumer"}, "risk.protocol"},
     {{"partitioner=", "partition=", "partitioner.ignore.keys="}, "risk.partitioner"},
@@ -156,6 +156,9 @@ bool commits_unfinished_work(const std::string& set, const Scenario& scenario) {
 void add_known_risks(ConfigChange& change, const Scenario& scenario) {
   if (!change.tradeoff.empty() && replaces_acks_0(change.set, scenario)) {
     change.risks.push_back(std::exchange(change.tradeoff, {}));
+  } else if (change.set.find(kBusyGroupSuffix) != std::string::npos && change.set.starts_with("consumers=")) {
+    change.risks.push_back("risk.own-consumer");
+    change.priority = ChangePriority::first;
   } else if (commits_unfinished_work(change.set, scenario)) {
     change.tradeoff = "cost.unfinished-commit";
   } else if (const RiskRow* weakened = risk_row(kWeakenedGuarantees, change.set, scenario)) {

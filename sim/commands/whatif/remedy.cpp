@@ -157,7 +157,7 @@ class RemedyEvaluator {
 
   // One rerun may take only a part of the search's budget, so that it leaves some for the other changes.
   WhatIfRun rerun(Scenario scenario) const {
-    constexpr std::uint64_t kMostEvents = 800'000;  // enough for run_longer()
+    constexpr std::uint64_t kMostEvents = 2'000'000;  // enough for run_longer()
     RunBudget limit = budget_for(before_);
     if (plan_.budget == nullptr) return run_what_if(std::move(scenario), symptom_, limit);
     limit.events = std::min(limit.events, std::max(kMostEvents, 3 * before_.events));
@@ -298,6 +298,7 @@ class RemedyEvaluator {
       if (is_longest_wait())
         remedy.remaining_wait = remaining_wait(before_, after, symptom_.client, Duration{baseline_});
       remedy.only_fetches = only_fetches(remedy, after);
+      if (!gone) remedy.remaining_wait.reset();
       if (!remedy.only_fetches) return;
     }
     remedy.other_gain = {};
@@ -500,7 +501,7 @@ std::size_t WhatIfPlan::affordable(std::size_t wanted, const Result& run) const 
 }
 
 void limit_search(WhatIfPlan& plan, SearchBudget& budget, std::int64_t done, const Result& run) {
-  constexpr std::int64_t kMostWork = 4'000'000;
+  constexpr std::int64_t kMostWork = 16'000'000;
   constexpr std::int64_t kFewestRuns = 5;  // even the longest run gets an answer
   constexpr std::int64_t kRunsPerSeed = 12;
   budget.total = std::max(kMostWork - done, kFewestRuns * work_of(run));

@@ -125,7 +125,7 @@ Message outcome_message(const Remedy& remedy, SymptomKind kind, const std::vecto
 
 std::vector<std::string> remedy_warnings(const Remedy& remedy) {
   std::vector<std::string> warnings;
-  if (!is_useful(remedy)) return warnings;
+  if (!is_useful(remedy) || remedy.is_worse) return warnings;
   if (!remedy.costs.empty()) warnings.push_back(Message{"fix.costs", {{"costs", remedy.costs}}}.sentence());
   for (const std::string_view risk : remedy.change.risks)
     warnings.push_back(Message{"fix.risk", {{"risk", Message{risk}}}}.sentence());
@@ -237,22 +237,34 @@ std::string AnswerText::record() const {
 
 std::string AnswerText::heading() { return std::exchange(has_heading_, true) ? "" : "\n" + say("why.fixes") + "\n"; }
 
+// After a fix, a change that helps only in part or weakens a guarantee is only counted. So is a fourth fix.
 std::string AnswerText::change(const Remedy& remedy) {
   const bool is_weaker = !remedy.change.tradeoff.empty();
   if (!all_ && (has_no_effect(remedy) || (is_weaker && !is_useful(remedy)))) {
     hidden_ += remedy.outcome == Remedy::Outcome::already_set ? 0 : 1;
     return "";
   }
-  std::string sets = shortest_set(answer_.tree, remedy.change.set);
+  constexpr std::size_t kMostGains = 3;
+  const bool is_gain = is_useful(remedy) && !remedy.is_worse;
+  const bool is_fix = remedy.outcome <= Remedy::Outcome::sometimes && !is_weaker;
+  if (!all_ && is_gain && (is_fix ? fixes_ >= kMostGains : fixes_ > 0 || gains_ >= kMostGains)) {
+    ++further_gains_;
+    return "";
+  }
+  ++shown_;
+  gains_ += is_gain ? 1 : 0;
+  fixes_ += is_fix && !remedy.helps_by_chance() ? 1 : 0;
+  std::string text = heading() + "  " + shortest_set(answer_.tree, remedy.change.set);
   if (!remedy.change.prerequisite.empty()) {
     const std::string second = shortest_set(answer_.tree, remedy.change.prerequisite);
-    sets = (sets + second).find(' ') == std::string::npos ? sets + " " + second
-                                                          : say("why.two-sets", {{"set", sets}, {"with", second}});
+    const bool is_plain = (remedy.change.set + second).find(' ') == std::string::npos;
+    text += is_plain ? " " + second : "\n  " + say("why.together-with", {{"set", second}});
   }
-  const std::string outcome = outcome_message(remedy, answer_.symptom.kind).text();
-  ++shown_;
-  std::string text = heading() + "  " + sets + "\n";
-  text += paragraph(is_weaker && is_useful(remedy) ? say("why.weaker", {{"outcome", outcome}}) : outcome, 4);
+  Remedy effect = remedy;
+  effect.change.tradeoff = {};
+  text += "\n" + paragraph(outcome_message(effect, answer_.symptom.kind).text(), 4);
+  if (is_weaker && is_useful(remedy))
+    text += paragraph(say("why.weaker", {{"guarantee", Message{remedy.change.tradeoff}}}), 4);
   if (is_weaker && !all_) return text;
   for (const std::string& warning : remedy_warnings(remedy)) text += paragraph(warning, 4);
   return text;
@@ -267,7 +279,11 @@ std::string AnswerText::changes(const std::vector<Remedy>& remedies) {
 
 std::string AnswerText::end() {
   std::string text;
-  if (hidden_ > 0) {
+  if (further_gains_ > 0) {
+    Message more{"why.further-gains", {{"count", further_gains_}}};
+    if (hidden_ > 0) more.set({"others", hidden_});
+    text = paragraph(more.text(), 2);
+  } else if (hidden_ > 0) {
     text = heading();
     text += paragraph(say(shown_ > 0 ? "why.other-without-effect" : "why.without-effect", {{"count", hidden_}}), 2);
   }

@@ -45,7 +45,8 @@ class AnswerText {
   std::size_t columns_;
   bool all_;
   bool has_heading_ = false;
-  std::size_t shown_ = 0, hidden_ = 0;  // changes
+  std::size_t shown_ = 0, gains_ = 0, fixes_ = 0;  // the printed changes: all, those that help, and those that suffice
+  std::size_t hidden_ = 0, further_gains_ = 0;     // the other changes: those without effect, and those that help
 };
 
 /// The whole text of a complete answer, with all details.

@@ -177,11 +177,20 @@ void RecordTracer::on(const World& world, HostIndex host_index, const PositionSe
   const std::string client = host_name(world, host_index), group = without_instance(client);
   const std::int64_t offset = stored_.at(leader->index);
   if (note.position.value() <= offset) {
+    if (skipping_.erase(group) > 0) {
+      consumed_.erase(group);
+      // A consumer that detects a truncation corrects its position before it fetches.
+      if (steps_.size() == steps_at_skip_ && now_ - steps_.back().at < 1s) steps_.pop_back();
+      steps_at_skip_ = 0;
+    }
     if (consumed_.contains(group)) rewound_.insert(group);
     return;
   }
   rewound_.erase(group);  // the group passes the record without receiving it
-  if (consumed_.insert(group).second) add({"journey.skipped", {{"member", client}, {"offset", note.position.value()}}});
+  if (!consumed_.insert(group).second) return;
+  skipping_.insert(group);
+  add({"journey.skipped", {{"member", client}, {"offset", note.position.value()}}});
+  steps_at_skip_ = steps_.size();
 }
 
 void RecordTracer::on(const World& world, HostIndex, const TransactionStateChanged& note) {

@@ -78,7 +78,9 @@ class RecordTracer : public EventObserver {
   IdMap<HostIndex, std::int64_t> stored_;  // the record's offset on each broker that has it
   BrokerId leader_;                        // according to the controller
   std::set<std::string> consumed_;         // groups that have received or skipped the record
+  std::set<std::string> skipping_;         // those of them that have not received it
   std::set<std::string> rewound_;          // groups that have since moved their position back to or before the record
+  std::size_t steps_at_skip_ = 0;          // the size of `steps_` after the latest skip
   bool ended_ = false;                     // whether the record's transaction has ended
   Instant now_ = kStart;
   std::uint64_t event_ = 0;

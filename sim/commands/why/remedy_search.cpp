@@ -77,13 +77,16 @@ class RemedySearch {
       lesser.explanation.cause = cause;
       if (!has_fix(ChangePriority::usual)) test(candidates(lesser), Report::fixes);
     }
-    const std::size_t first_reset = reported_.size();
-    if (!has_fix(ChangePriority::usual)) test(resets_to_defaults(symptom_, scenario_), Report::fixes);
-    if (reported_.size() > first_reset && finding.explanation.cause == Cause::unknown)
-      finding.explanation.append(cause_of_setting(reported_[first_reset], scenario_));
-    if (!has_fix(ChangePriority::usual))
+    const bool lacks_fix = !has_fix(ChangePriority::usual), lacks_cause = finding.explanation.cause == Cause::unknown;
+    // A longer timeout lets sends succeed, but leaves their wait.
+    if (lacks_fix || (symptom_.kind == SymptomKind::failed && !has_fix(ChangePriority::first)))
       test(with_needed_removals(plan_, applicable_changes(usual_rows(symptom_.kind), finding, symptom_, scenario_)),
            Report::gains);
+    const std::size_t first_reset = reported_.size();
+    if (lacks_cause ? lacks_fix : !has_fix(ChangePriority::usual))
+      test(resets_to_defaults(symptom_, scenario_), Report::fixes);
+    if (lacks_cause && reported_.size() > first_reset)
+      finding.explanation.append(cause_of_setting(reported_[first_reset], scenario_));
     if (!has_fix(ChangePriority::first))
       test(other_client_limits(resets_to_defaults(symptom_, scenario_), reported_), Report::fixes);
     if (!has_fix(ChangePriority::last)) test(pairs_of(tried_, 6), Report::fixes);
@@ -121,7 +124,7 @@ class RemedySearch {
   // Tests the changes in batches, those that correct the design first. The listener gets each batch, so a batch is
   // about as long as a user waits for the next line.
   void test(const std::vector<ConfigChange>& changes, Report report) {
-    constexpr std::int64_t kWorkOfBatch = 250'000;
+    constexpr std::int64_t kWorkOfBatch = 1'500'000;
     const std::size_t batch_size =
         plan_.budget == nullptr ? changes.size()
                                 : static_cast<std::size_t>(std::max<std::int64_t>(2, kWorkOfBatch / work_of(before_)));

@@ -64,15 +64,17 @@ std::span<const Template> why_templates() {
       {"why.record-lost", "record {record} is lost"},
       {"why.record-history", "the history of record {record}"},
       {"why.fixes", "Tested changes"},
-      {"why.weaker", "weakens a guarantee, and {outcome}"},
+      {"why.weaker", "It weakens a guarantee: {guarantee}."},
       {"why.awaits",
        "Producer {name} waits for each acknowledgement, with at most {count:record} in flight, so the latency limits "
        "its throughput.[ It writes about {rate} records/s.]"},
       {"why.without-effect", "{count} {count?change does|changes do} not help (--all lists {count?it|them})"},
       {"why.other-without-effect",
        "{count} other {count?change does|changes do} not help (--all lists {count?it|them})"},
-      {"why.two-sets", "{set}  and  {with}"},
-      {"why.other-problems", "To see another problem of this run, ask for one of these: {subjects}."},
+      {"why.further-gains",
+       "{count} more {count?change helps|changes help} at least in part[, and {others} {others?does|do} not] (--all "
+       "lists every change)"},
+      {"why.other-problems", "Also in this run: {subjects}. Add {subjects?that|a} name to the command to see why."},
       {"why.focused",
        "This run is long, so the reruns leave out the load for {time} in which the cluster is stable, as "
        "`run --focus` does. They show the same problem, but its amount can differ. A whole run has confirmed each "
@@ -282,6 +284,7 @@ std::span<const Template> why_templates() {
       {"risk.large-polls", "the records of one poll must still be processed within max.poll.interval.ms"},
       {"risk.large-batches", "larger batches need more memory, and a record waits up to linger.ms for its batch"},
       {"risk.fewer-requests", "fewer requests in flight lower the throughput if the batches cannot grow"},
+      {"risk.own-consumer", "only the quiet topic gains, and the new group has no committed offsets"},
       {"risk.throttle",
        "a throttled follower takes longer to rejoin the ISR, and never does if the traffic exceeds the throttle"},
       {"risk.assignor",

@@ -219,10 +219,11 @@ ListedCause failed_follower(Chain chain) {
   // A leader that cannot reach the controller cannot change its ISR, but the fault is then not the follower's.
   if (const Wait* controller = chain.find(WaitKind::controller);
       controller != nullptr && controller->host == wait->host)
-    return fault.kind != ImpairmentKind::partitioned ? ListedCause{}
-                                                     : worded(about(index, "cause.isr-not-changed", wait->partition,
-                                                                    {host, {"leader", index.name(wait->host)}}),
-                                                              wait->partition);
+    return fault.kind != ImpairmentKind::partitioned || fault.end.at <= chain.at
+               ? ListedCause{}
+               : worded(
+                     about(index, "cause.isr-not-changed", wait->partition, {host, {"leader", index.name(wait->host)}}),
+                     wait->partition);
   if (fault.kind != ImpairmentKind::partitioned && fault.host != wait->peer) return {};
   const PartitionFact* removal = removal_of(chain, wait->partition, wait->peer, false);
   const MessageArgument state{"condition", condition(fault, "cause.from-leader")};

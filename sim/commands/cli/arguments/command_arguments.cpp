@@ -281,8 +281,7 @@ void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
   add(why, "--seeds", "N|A..B", arguments.seeds,
       "Confirm each fix with N more random seeds that show the problem (default: 4), or with those from A to B.")
       ->check([](const std::string& text) { return text == "0" ? "" : check_seeds(text, kMostWhySeeds); });
-  why.add_flag("--all", options.all_changes,
-               "Also list the states of each wait, the events, and the changes without effect.");
+  why.add_flag("--all", options.all_changes, "Also list the states of each wait, the events, and all tested changes.");
   add_jobs(why, options.jobs);
   add(state, "--at", "TIME", options.at, "The simulated time, such as 14.3s.")->required();
   add(state, "--group", "NAME", options.group, "Print what `kafka-consumer-groups --describe` would print.");

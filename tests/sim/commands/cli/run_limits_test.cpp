@@ -82,7 +82,7 @@ TEST_CASE("why and explore end when a what-if run changes the course of a script
 }
 
 TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
-  for (const auto& [events, extra_seeds] : {std::pair{20'000U, 4U}, {150'000U, 2U}, {2'000'000U, 0U}}) {
+  for (const auto& [events, extra_seeds] : {std::pair{20'000U, 4U}, {600'000U, 2U}, {8'000'000U, 0U}}) {
     Result run;
     run.events = events;
     WhatIfPlan plan;

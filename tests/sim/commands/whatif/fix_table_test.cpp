@@ -30,6 +30,7 @@ Example example_of(const test::Case& row) {
   const auto has = [&](const char* word) { return row.expected.find(word) != std::string::npos; };
   Example example{row.input, loaded.scenarios.front(), {.client = "g"}, {}};
   if (has("about the pipeline")) example.symptom.client = "pipe";
+  example.finding.partition_names = {"t-0"};
   example.finding.deciding_host = "q";
   if (has("consumer protocol")) example.finding.variant = kConsumerProtocolVariant;
   if (has("slow record")) example.finding.explanation.add({StepKind::slow_work, Message{"slow.records"}});

@@ -87,9 +87,6 @@ Ids composed_ids() {
   for (std::size_t i = 0; i < kLatencyParts; ++i) ids.insert("split." + std::string{name(static_cast<LatencyPart>(i))});
   for (const FigureRow& row : figure_rows())
     if (row.is_problem()) ids.insert(std::string{ProblemFigure{{row.figure}}.statement().id()});
-  for (const std::string metric : {"outage", "max_latency", "pause", "max_end_to_end", "delivery_gap"})
-    for (const char* part : {"incident.row.", "incident.partitions.", "incident.further."}) ids.insert(part + metric);
-  ids.insert({"incident.episodes.outage", "incident.episodes.pause"});
   for (const std::string change : {"add-required", "remove-required", "make-required", "change-type"})
     ids.insert("reason.schema." + change);
   for (const std::string& kind : apptest::schedule_kinds()) ids.insert("test.schedule." + kind);
