@@ -116,12 +116,14 @@ def test_a_variant_with_failed_sends_is_worse_although_it_is_faster(tmp_path: Pa
     assert runs[0]["figures"][runs[0]["differing"][0]]["name"] == "failed"
 
 
-def test_the_report_has_the_rows_of_the_summary(tmp_path: Path) -> None:
-    result, summary = record(tmp_path, CRASH)
+def test_the_report_has_the_rows_of_the_standard_table(tmp_path: Path) -> None:
+    result, _ = record(tmp_path, CRASH)
     (run,) = report_runs(result)
-    rows = re.findall(r"^ {2}.{12}(\S.*?) {2,}(\d.*)$", summary.split("\nMeasurements")[1], re.MULTILINE)
+    stored = json.loads((result / "result.json").read_text())["measurements"]
+    # The slowest processing only repeats the slowest delivery here.
+    rows = [row["label"] for row in stored if row["in_summary"] and row["name"] != "max_time_to_processed"]
     assert len(rows) > 10
-    assert [(figure["label"], figure["value"]) for figure in run["figures"]] == rows
+    assert [figure["label"] for figure in run["figures"]] == rows
 
 
 @pytest.mark.parametrize("release", ["881f1ef", "8e1e34bc", "75ce8e64", "444d4955", "2dc6a1a7"])

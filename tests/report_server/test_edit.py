@@ -72,13 +72,13 @@ def test_rejects_an_invalid_edit(server, edit):
     assert server.ask(edit=[edit])["status"] == 2
 
 
-def test_the_comparison_is_the_table_of_the_summary(server, tmp_path):
+def test_the_comparison_is_the_standard_table(server, tmp_path):
     edits = ["duration=20s", "producers.checkout.config.acks=0"]
     answer = server.ask(edit=edits, before={"file": "a.yaml", "text": SCENARIO})
     comparison = answer["page"]["runs"][0]["comparison"]
     assert comparison["traffic"] == [20, 20]
     (tmp_path / "a.yaml").write_text(SCENARIO + "variants: { a: {}, b: { producers.checkout.config.acks: 0 } }\n")
-    table = kafkasim("run", tmp_path / "a.yaml", "--set", edits[0]).stdout.split("Measurements")[1]
+    table = kafkasim("run", tmp_path / "a.yaml", "--set", edits[0], "--table", "md").stdout.replace("|", " ")
     assert len(comparison["rows"]) > 10
     for _, label, before, after, _ in comparison["rows"]:
         assert " ".join(f"{label} {before} {after}".split()) in " ".join(table.split())

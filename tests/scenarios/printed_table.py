@@ -62,6 +62,7 @@ def cells(text: str) -> list[Cell]:
     found: list[Cell] = []
     columns, section, before, label = [""], "", "", ""
     rows = "\n".join(with_joined_headings(table_lines(text)))
+    rows = re.sub(r"\n +(?=\((?:committed lag|sum) \d|\([\d,]+ rebalance)", " ", rows)  # a remark below its row
     for line in re.sub(r"  +\([^)]*\bseeds\b[^)]*\)$", "", rows, flags=re.MULTILINE).splitlines():
         fields = re.split(r"  +", line.strip())
         if line.startswith("Measurements"):

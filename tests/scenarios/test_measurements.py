@@ -154,11 +154,14 @@ def test_each_printed_row_is_in_the_json(scenario: str, words: list[str]) -> Non
             assert not any(row["value"] for row in runs[cell.column]["measurements"]
                            if row["section"] == "order" and row["harm"])
             continue
-        rows = [row for row in runs[cell.column]["measurements"] if cell.is_of(row["client"]) and
+        is_worst = cell.clients.startswith("worst of ")
+        rows = [row for row in runs[cell.column]["measurements"] if (is_worst or cell.is_of(row["client"])) and
                 (row["section"], row["label"]) == (cell.section.lower(), cell.label) and row["value"] is not None]
         if cell.text == "-" or cell.section == "Scenario":
             assert bool(rows) == (cell.text != "-"), cell
             continue
+        if is_worst:
+            rows = [max(rows, key=lambda row: row["value"])]
         printed, unit = number(cell.text)
         tolerance = unit + (printed / 10 if cell.text.startswith("~") else 0)
         assert rows, cell
@@ -170,7 +173,7 @@ def test_the_records_at_risk_are_printed_only_without_a_loss_and_are_always_in_t
     result = json.loads(run(scenario, "--json"))
     values = {(row["name"], row["client"]): row["value"] for row in result["measurements"]}
     assert values["at_risk", "fast"] == result["shown"]["at_risk(fast)"] > 0
-    assert printed_value(cells(run(scenario)), "at risk, peak", "fast") is None
+    assert printed_value(cells(run(CLIENTS + LEADER_CRASH)), "at risk, peak", "fast") is None
     spared = CLIENTS + "timeline: [{ at: 8s, freeze: followers of t-0, for: 3s }]\n"
     assert int(printed_value(cells(run(spared)), "at risk, peak", "fast") or 0) >= 3 * 20 - 1
 

@@ -80,8 +80,10 @@ bool is_summary_row(const Measurement& row, const Result& result, bool is_lesson
     case Figure::pause_sum:
     case Figure::peak_committed_lag:  // without variants, these share the line of another figure
       return row.value.number != 0 && (!has_own_figures || result.variant.empty());
-    case Figure::delivery_gap:
-      return exceeds(row, find_figures(result.start_ups, row.client)->latency.max);
+    case Figure::delivery_gap: {
+      const StartUpFigures* group = find_figures(result.start_ups, row.client);
+      return group == nullptr || exceeds(row, std::max(group->latency.max, group->pause));
+    }
     case Figure::outage:
       return Duration{row.value.number} >= kShortestOutage;
     case Figure::redelivered:

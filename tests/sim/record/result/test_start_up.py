@@ -72,7 +72,7 @@ def test_a_later_join_is_no_part_of_the_start_up() -> None:
     (LATEST + WARM, 0), (OWN_START, 0),
 ])
 def test_one_line_names_the_warm_start_if_it_helps(scenario: str, lines: int) -> None:
-    for command, *words in (["run"], ["run", "--seeds", "1..2"], ["why"]):
+    for command, *words in (["run", "--all"], ["run", "--seeds", "1..2"], ["why"]):
         assert " ".join(kafkasim(command, scenario, *words).split()).count("start: warm") == lines, command
 
 
