@@ -88,7 +88,8 @@ TEST_CASE("long names leave measures and values whole", "[report]") {
   options.columns = 60;
   const std::string text = summary_text({result}, options);
   INFO(text);
-  CHECK(text.find("europe-production") != std::string::npos);
+  CHECK(text.find("(payment-service-") != std::string::npos);
+  CHECK(text.find("production)") != std::string::npos);
   CHECK(text.find(" 4,004 of ") != std::string::npos);
   CHECK(text.find("...") == std::string::npos);
 }
@@ -123,7 +124,8 @@ TEST_CASE("a producer with keys that reorders records shows the order within a k
       RecordFigures& producer = result.records.front().second;
       producer.keyed = keyed;
       producer.set("reordered", reordered);
-      const bool has_row = table_text({result}, {}).find(row_of(Figure::reordered_by_key).label) != std::string::npos;
+      const PrintedTable table = measurement_table(std::vector{result}, 1, TableRows::standard);
+      const bool has_row = !cells_of_rows(table, {Figure::reordered_by_key}).empty();
       CHECK(has_row == (keyed && reordered > 0));
     }
 }
