@@ -250,7 +250,7 @@ ROTATION = [
           lambda seed: ["kafkasim_tests", "[table]"]),
     Check("fixed/unit", "the unit tests with the tag [soak]",
           lambda seed: ["kafkasim_tests", "[soak]~[answers-of-further-seeds]~[many-seeds]"]),
-    Check("fixed/length", "the summaries of the lessons fit one screen",
+    Check("fixed/length", "the usual summary and the first lesson fit one screen",
           lambda seed: script("tests/long/summary_length.py")),
     Check("fixed/golden", "the recorded answers of Kafka's own classes", lambda seed: ["kafkasim_golden"]),
     Check("fixed/schema", "the JSON Schema accepts the shipped scenarios",

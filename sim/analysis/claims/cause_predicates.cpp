@@ -222,11 +222,12 @@ bool was_overloaded(In in) {
         records += point.at == from ? -point.log_end : point.log_end;
   if (driver == nullptr || to <= from) return false;
   const std::int64_t rate = records * 1'000'000 / ((to - from) / 1ms), least = number(in.clause, "least");
-  Duration each = mean_time(driver->member.process);
+  Duration per_record = mean_time(driver->member.process);
   for (const Impairment* fault : in.run.faults_of(driver->host))
     if (fault->kind == ImpairmentKind::slow_processing && fault->begin.at <= from && from < fault->end.at)
-      each = fault->value;
-  const std::int64_t capacity = number(in.clause, "capacity"), one_thread = each > Duration{} ? 1000s / each : 0;
+      per_record = fault->value;
+  const std::int64_t capacity = number(in.clause, "capacity"),
+                     one_thread = per_record > Duration{} ? 1000s / per_record : 0;
   return rate >= least - least / 15 && rate <= std::max(least, number(in.clause, "most")) / 15 * 16 &&
          rate > capacity && capacity >= one_thread - 50 &&
          capacity <= one_thread * std::max(1, driver->member.workers.threads) + 50;

@@ -51,13 +51,14 @@ bool belongs_to(const Finding& finding, const ProblemPart& episode, const std::v
 Message partitions_named(const Result& result, const std::set<std::string>& names, bool with_noun) {
   std::set<std::string> topics;
   for (const std::string& name : names) topics.insert(name.substr(0, name.rfind('-')));
-  std::int64_t all = 0;
-  for (const auto& [name, figures] : result.partitions) all += topics.contains(name.substr(0, name.rfind('-'))) ? 1 : 0;
+  std::int64_t of_topics = 0;
+  for (const auto& [name, figures] : result.partitions)
+    of_topics += topics.contains(name.substr(0, name.rfind('-'))) ? 1 : 0;
   if (names.size() <= 2)
     return {with_noun ? "problem.these-partitions" : "problem.in-partition",
             {{"partition", std::vector<std::string>{names.begin(), names.end()}}}};
-  return {all <= std::ssize(names) ? "problem.all-partitions" : "problem.some-partitions",
-          {{"count", names.size()}, {"of", all}}};
+  return {of_topics <= std::ssize(names) ? "problem.all-partitions" : "problem.some-partitions",
+          {{"count", names.size()}, {"of", of_topics}}};
 }
 
 // Gives an episode its statement. Another partition can add the second cause.

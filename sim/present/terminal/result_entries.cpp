@@ -20,7 +20,7 @@ struct Harm {
   std::int64_t amount() const { return episode != nullptr ? episode->amount : problem->total; }
 };
 
-// The same harm in several variants.
+// The same harm in several variants, the largest first.
 using SharedHarm = std::vector<Harm>;
 
 // The statement without its amount.
@@ -55,6 +55,8 @@ std::vector<SharedHarm> shared_harms(const std::vector<Result>& variants, bool w
       for (const ProblemPart& episode : problem.short_parts)
         if (is_wait(problem)) add({&result, &problem, &episode});
     }
+  for (SharedHarm& harms : shared)
+    stable_order(harms, [](const Harm& a, const Harm& b) { return a.amount() > b.amount(); });
   const auto rank = [](const SharedHarm& harms) {
     std::int64_t worst = 0;
     for (const Harm& harm : harms) worst = std::max(worst, harm.problem->rank);
@@ -65,8 +67,7 @@ std::vector<SharedHarm> shared_harms(const std::vector<Result>& variants, bool w
 }
 
 // Similar times become a range. Otherwise the worst variant has the sentence, and the others add their amounts.
-VariantLine statement_of(SharedHarm harms) {
-  stable_order(harms, [](const Harm& a, const Harm& b) { return a.amount() > b.amount(); });
+VariantLine statement_of(const SharedHarm& harms) {
   const Harm &worst = harms.front(), &least = harms.back();
   const auto amount_of = [](const Harm& harm) {
     return is_time(harm.problem->kind) ? short_duration(Duration{harm.amount()}) : grouped(harm.amount());
@@ -93,14 +94,29 @@ VariantLine statement_of(SharedHarm harms) {
   return line;
 }
 
-// Other settings shift later events slightly. Returns whether `common` can stand for `own`, with "about" if necessary.
+constexpr Duration kVariantShift = 300ms;  // other settings shift later events slightly
+
+// Whether the sampled parts of two sentences differ only slightly. Such a sentence says "about" already.
+bool has_close_parts(const Message& a, const Message& b) {
+  const MessageArgument *own = a.find("parts"), *other = b.find("parts");
+  if (own == nullptr || other == nullptr || own->messages.size() != other->messages.size()) return false;
+  for (std::size_t i = 0; i < own->messages.size(); ++i) {
+    const MessageArgument *time = own->messages[i].find("time"), *other_time = other->messages[i].find("time");
+    if (time == nullptr || other_time == nullptr || std::abs(time->number - other_time->number) > time->number / 10 ||
+        Message{other->messages[i]}.set(*time) != own->messages[i])
+      return false;
+  }
+  return true;
+}
+
+// Returns whether `common` can stand for `own`, and gives it "about" before each time that they print differently.
 bool merge_times(Message& common, const Message& first, Message own) {
-  constexpr Duration kShift = 300ms;
+  if (has_close_parts(first, own)) return true;
   Message merged = common;
   for (const MessageArgument& argument : first.arguments()) {
     const MessageArgument* time = own.find(argument.name);
     if (time == nullptr || argument.type != MessageArgument::Type::time || time->type != argument.type ||
-        std::abs(time->number - argument.number) > kShift.count())
+        std::abs(time->number - argument.number) > kVariantShift.count())
       continue;
     if (const Instant at = kStart + Duration{argument.number};
         instant_text(at) != instant_text(kStart + Duration{time->number}))
@@ -110,6 +126,28 @@ bool merge_times(Message& common, const Message& first, Message own) {
   if (own.text() != first.text()) return false;
   common = std::move(merged);
   return true;
+}
+
+// The lines of one variant. A history omits a setting in which the variants differ, so that they can share it. It keeps
+// its count if another variant has the same records as a part.
+std::vector<std::string> record_lines(const Harm& harm, const SharedHarm& harms) {
+  Problem problem = *harm.problem;
+  bool is_part_elsewhere = false;
+  for (ProblemPart& part : problem.short_parts)
+    for (const Harm& other : harms)
+      for (const ProblemPart& other_part : other.problem->short_parts) {
+        if (&other == &harm || other_part.reasons.size() != part.reasons.size()) continue;
+        std::vector<Message> common = part.reasons;
+        bool is_same = true;
+        for (std::size_t i = 0; i < common.size(); ++i)
+          if (common[i].full_key() != other_part.reasons[i].full_key())
+            is_same = is_same && common[i].set({"aside", Message{}}).full_key() ==
+                                     Message{other_part.reasons[i]}.set({"aside", Message{}}).full_key();
+        if (!is_same) continue;
+        part.reasons = std::move(common);
+        is_part_elsewhere = is_part_elsewhere || (other_part.amount == part.amount && part.amount < other.amount());
+      }
+  return problem_details(problem, is_part_elsewhere);
 }
 
 std::vector<VariantLine> causes_of(const SharedHarm& harms) {
@@ -129,7 +167,7 @@ std::vector<VariantLine> causes_of(const SharedHarm& harms) {
   };
   for (const Harm& harm : harms)
     if (harm.episode == nullptr) {
-      for (const std::string& line : problem_details(*harm.problem)) add(harm, line, {});
+      for (const std::string& line : record_lines(harm, harms)) add(harm, line, {});
     } else {
       for (const Message& sentence : episode_causes(*harm.problem, *harm.episode))
         add(harm, sentence.sentence(), sentence);

@@ -177,16 +177,23 @@ std::string expectations_text(const std::vector<Result>& variants, bool with_pas
 
 // The bottleneck and the thought experiments of each variant.
 std::string load_text(const std::vector<Result>& variants, const TextOptions& options) {
-  std::string text;
+  std::vector<std::pair<Message, std::vector<std::string>>> lines;  // with their variants
   for (const Result& result : variants) {
     Message bottleneck;
     if (result.bottleneck) bottleneck = {"summary.bottleneck", {{"what", result.bottleneck->message}}};
-    for (Message line : {result.thought_experiments, bottleneck}) {
+    for (const Message& line : {result.thought_experiments, bottleneck}) {
       if (!line) continue;
-      if (variants.size() > 1) line.set({"variant", result.variant});
-      for (std::size_t i = 0; const std::string& part : wrap(printable(line.text()), options.columns - 4))
-        text += (i++ == 0 ? "  " : "    ") + part + "\n";
+      std::size_t place = 0;
+      while (place < lines.size() && lines[place].first.full_key() != line.full_key()) ++place;
+      if (place == lines.size()) lines.push_back({line, {}});
+      lines[place].second.push_back(result.variant);
     }
+  }
+  std::string text;
+  for (auto& [line, names] : lines) {
+    if (names.size() < variants.size()) line.set({"variant", names});
+    for (std::size_t i = 0; const std::string& part : wrap(printable(line.text()), options.columns - 4))
+      text += (i++ == 0 ? "  " : "    ") + part + "\n";
   }
   return text;
 }

@@ -17,7 +17,7 @@ bool shares_first_sentence(const Problem& problem) {
   return problem.short_parts.size() > 1 && records == problem.total;
 }
 
-std::vector<std::string> record_details(const Problem& problem) {
+std::vector<std::string> record_details(const Problem& problem, bool counts_each_part) {
   constexpr std::size_t kMaxParts = 3;
   const std::vector<ProblemPart>& parts = problem.short_parts;
   const std::string_view id =
@@ -28,7 +28,8 @@ std::vector<std::string> record_details(const Problem& problem) {
   std::int64_t rest = problem.total;
   for (std::size_t i = 0; i < parts.size() && i < kMaxParts; ++i) {
     const std::string text = has_heading ? parts[i].reasons[1].sentence() : reason_sentences(parts[i].reasons);
-    lines.push_back(parts[i].amount == problem.total ? text : say(id, {{"count", parts[i].amount}, {"text", text}}));
+    const bool is_whole = parts[i].amount == problem.total && !counts_each_part;
+    lines.push_back(is_whole ? text : say(id, {{"count", parts[i].amount}, {"text", text}}));
     rest -= parts[i].amount;
   }
   if (parts.empty())
@@ -62,8 +63,8 @@ std::vector<Message> episode_causes(const Problem& problem, const ProblemPart& e
   return {{"problem.no-listed-cause"}};
 }
 
-std::vector<std::string> problem_details(const Problem& problem) {
-  if (problem.is_sum) return record_details(problem);
+std::vector<std::string> problem_details(const Problem& problem, bool counts_each_part) {
+  if (problem.is_sum) return record_details(problem, counts_each_part);
   if (problem.parts.empty()) return {Message{"problem.no-listed-cause"}.sentence()};
   std::vector<std::string> lines;
   for (const Message& cause : episode_causes(problem, problem.short_parts.front())) lines.push_back(cause.sentence());

@@ -57,6 +57,7 @@ const std::vector<Finding>& findings_of(const Result& result, const Problem& pro
 std::vector<Message> episode_causes(const Problem& problem, const ProblemPart& episode);
 
 /// The lines below the problem's statement, each of one or more sentences.
-std::vector<std::string> problem_details(const Problem& problem);
+/// With `counts_each_part`, a history has its count even if it is that of all records.
+std::vector<std::string> problem_details(const Problem& problem, bool counts_each_part = false);
 
 }  // namespace kafkasim::sim

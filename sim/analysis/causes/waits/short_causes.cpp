@@ -102,9 +102,9 @@ FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
   const std::int64_t limit = capacity.clause.find("capacity")->number;
   const std::map<HostIndex, Inflow> members = inflows(index.facts.waits, index.host_fact(member).spec, period);
   std::vector<std::string> overloaded;
-  std::int64_t least = members.at(member).records, most = least, all = 0, partitions = 0;
+  std::int64_t least = members.at(member).records, most = least, of_group = 0, partitions = 0;
   for (const auto& [other, inflow] : members) {
-    all += inflow.records;
+    of_group += inflow.records;
     partitions += inflow.partitions;
     const WorkerSpec& workers = index.view.consumer_driver(other)->member.workers;
     const bool is_alike = inflow.is_steady && workers == spec.workers &&
@@ -128,8 +128,8 @@ FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
     sentence.set({"slowed", Message{"cause.slowed"}});
   // The partition alone is too much for its member, and it gets twice as much as the others on average.
   if (const Inflow& own = members.at(member); rate_in(own.busiest, period).per_1000s > limit && partitions > 1 &&
-                                              own.busiest * (partitions - 1) > 2 * (all - own.busiest))
-    sentence.set({"hot", index.name(own.busiest_partition)}).set({"share", 100 * own.busiest / all});
+                                              own.busiest * (partitions - 1) > 2 * (of_group - own.busiest))
+    sentence.set({"hot", index.name(own.busiest_partition)}).set({"share", 100 * own.busiest / of_group});
   if (has_changing_load(index.view.scenario())) sentence.set({"since", period.begin}).set({"until", period.end});
   FindingStep step = capacity;
   step.clause = std::move(sentence);
@@ -235,36 +235,36 @@ class CauseShares {
     // A side effect, such as a request to the former leader, does not stand for a partition that is unavailable.
     const Classified unavailable{unavailable_partition(analyzer_, root, at)};
     bool has_own_partition = false;
-    for (const Classified* one : present)
-      has_own_partition = has_own_partition || (one->cause.step && one->cause.partition == root.partition);
+    for (const Classified* chain : present)
+      has_own_partition = has_own_partition || (chain->cause.step && chain->cause.partition == root.partition);
     if (unavailable.cause.step && root.kind == WaitKind::produce && !has_own_partition && !is_own_fault(present))
       present = {&unavailable};
-    for (const Classified* one : present)
+    for (const Classified* chain : present)
       // A request waits for all its partitions, which mostly wait for the same fault.
-      if (!has_own_partition || !one->cause.partition.topic.known() || one->cause.partition == root.partition)
-        share_of(*one).count(number, sample.time);
-    for (const Classified* one : present)
-      if (one->cause.kind == Kind::rebalance) add_part(*one->cause.state, present, number);
+      if (!has_own_partition || !chain->cause.partition.topic.known() || chain->cause.partition == root.partition)
+        share_of(*chain).count(number, sample.time);
+    for (const Classified* chain : present)
+      if (chain->cause.kind == Kind::rebalance) add_part(*chain->cause.state, present, number);
   }
 
   bool is_own_fault(const std::vector<const Classified*>& present) const {
-    for (const Classified* one : present)
-      if (one->fault != nullptr && !analyzer_.index.host_fact(one->fault->host).is_server()) return true;
+    for (const Classified* chain : present)
+      if (chain->fault != nullptr && !analyzer_.index.host_fact(chain->fault->host).is_server()) return true;
     return false;
   }
 
-  Share& share_of(const Classified& one) {
-    const ListedCause& cause = one.cause;
+  Share& share_of(const Classified& chain) {
+    const ListedCause& cause = chain.cause;
     for (Share& share : shares_) {
       if (share.kind != cause.kind) continue;
       if (cause.kind == Kind::round_trip && is_slower(*cause.state, *share.state)) share.state = cause.state;
-      const bool is_same = cause.kind == Kind::none     ? share.has_fault == (one.fault != nullptr)
+      const bool is_same = cause.kind == Kind::none     ? share.has_fault == (chain.fault != nullptr)
                            : cause.kind != Kind::worded ? true
                            : cause.is_of_one_host       ? share.step.clause == cause.step.clause
                                                         : share.step.absorb(cause.step);
       if (is_same) return share;
     }
-    return shares_.emplace_back(Share{cause.kind, cause.step, cause.state, one.fault != nullptr});
+    return shares_.emplace_back(Share{cause.kind, cause.step, cause.state, chain.fault != nullptr});
   }
 
   // The next heartbeat counts only while no member is busy.

@@ -32,7 +32,7 @@ std::string causes_of(const Result& result, Figure figure) {
         text += (&cause == episode.reasons.data() ? "" : "; ") + std::string{cause.id()};
         for (const char* name : {"host", "member", "missing", "partition", "hot"})
           if (const MessageArgument* argument = cause.find(name))
-            for (const std::string& one : argument->names) text += " " + one.substr(one.rfind(' ') + 1);
+            for (const std::string& printed : argument->names) text += " " + printed.substr(printed.rfind(' ') + 1);
       }
     }
   }
