@@ -11,16 +11,16 @@
 namespace kafkasim::sim {
 namespace {
 
-// Histories merge if they differ at most in the machines that have one role. A sentence with a time is about one
-// machine.
+// Histories merge if they differ at most in the machines that have one role, or in their partitions. A sentence with a
+// time is about one machine.
 bool merge_sentences(std::vector<Message>& known, const std::vector<Message>& added) {
   if (known.size() != added.size()) return false;
-  for (const char* role : {"host", "subject", "member", "broker", "leader"}) {
+  for (const std::string_view role : {"host", "subject", "member", "broker", "leader", "partition"}) {
     std::vector<Message> merged = known;
     bool is_same = true;
     for (std::size_t i = 0; is_same && i < known.size(); ++i)
       is_same = known[i].full_key() == added[i].full_key() ||
-                (known[i].find("at") == nullptr && known[i].find("from") == nullptr &&
+                ((role == "partition" || (known[i].find("at") == nullptr && known[i].find("from") == nullptr)) &&
                  Message{known[i]}.set({role, "-"}).full_key() == Message{added[i]}.set({role, "-"}).full_key() &&
                  merged[i].absorb(added[i]));
     if (!is_same) continue;
@@ -33,7 +33,8 @@ bool merge_sentences(std::vector<Message>& known, const std::vector<Message>& ad
 void add_short_part(Problem& problem, std::int64_t amount, const std::vector<Message>& sentences) {
   if (sentences.empty()) return;
   for (ProblemPart& known : problem.short_parts)
-    if (merge_sentences(known.reasons, sentences)) {
+    if (merge_sentences(known.reasons, sentences) ||
+        merge_sentences(known.reasons, {sentences.rbegin(), sentences.rend()})) {
       known.amount += amount;
       return;
     }

@@ -27,6 +27,11 @@ bool has_faults_of(const Finding& finding, const Finding& other) {
   return std::includes(finding.entries.begin(), finding.entries.end(), other.entries.begin(), other.entries.end());
 }
 
+// Whether most of the wait lies in the episode.
+bool is_during(const Finding& finding, const ProblemPart& episode) {
+  return 2 * shared_time({finding.from, finding.to}, episode.span) >= finding.to - finding.from;
+}
+
 // Whether a wait repeats another one at another time.
 bool repeats(const Finding& finding, const Finding& other) {
   if (finding.causes.empty() || other.causes.empty())
@@ -39,12 +44,12 @@ bool repeats(const Finding& finding, const Finding& other) {
 // stops for a second time is not at the same time as its first wait.
 bool belongs_to(const Finding& finding, const ProblemPart& episode, const std::vector<Finding>& findings) {
   const Finding& longest = findings[episode.findings.front()];
-  if (shared_time({finding.from, finding.to}, episode.span) <= Duration{}) return repeats(finding, longest);
+  if (!is_during(finding, episode)) return repeats(finding, longest);
   for (const std::size_t index : episode.findings)
     if (const Finding& other = findings[index]; other.type() == FindingType::write_outage &&
                                                 other.client == finding.client &&
                                                 other.partitions == finding.partitions)
-      return repeats(finding, other);
+      return repeats(finding, other) || repeats(finding, longest);
   return has_faults_of(longest, finding);
 }
 
@@ -69,11 +74,12 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   std::vector<Span> periods{episode.span};
   for (const std::size_t index : episode.findings) {
     const Finding& finding = findings[index];
-    const Span span{finding.from, finding.to};
-    if (std::none_of(periods.begin(), periods.end(),
-                     [&](Span known) { return shared_time(known, span) >= Duration{}; }))
-      periods.push_back(span);
-    if (shared_time(span, episode.span) < Duration{}) continue;
+    if (!is_during(finding, episode)) {
+      const Span span{finding.from, finding.to};
+      const auto covers = [&](Span known) { return 2 * shared_time(known, span) >= span.end - span.begin; };
+      if (std::none_of(periods.begin(), periods.end(), covers)) periods.push_back(span);
+      continue;
+    }
     partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
     if (2 * finding.amount < longest.amount || finding.causes.empty()) continue;
     const Message& cause = finding.causes.front().clause;
@@ -133,7 +139,10 @@ void add_short_episodes(const Result& result, Problem& problem) {
       continue;
     auto episode = problem.short_parts.begin();
     while (episode != problem.short_parts.end() && !belongs_to(finding, *episode, findings)) ++episode;
-    if (episode == problem.short_parts.end() && problem.short_parts.size() == kMostEpisodes) --episode;
+    // All waits that are much shorter than the longest one share an episode.
+    if (episode == problem.short_parts.end() && !problem.short_parts.empty() &&
+        (problem.short_parts.size() == kMostEpisodes || 8 * problem.short_parts.back().amount < problem.total))
+      --episode;
     if (episode != problem.short_parts.end())
       episode->findings.push_back(index);
     else

@@ -107,8 +107,11 @@ std::vector<std::string> cause_lines(const Answer& answer, const Problem* proble
   if (problem != nullptr && problem->is_sum && !problem->parts.empty()) return problem_details(*problem);
   std::vector<std::string> lines;
   const Finding& finding = answer.finding;
-  for (const Message& cause : finding.symptom ? short_causes(finding) : finding_reasons(finding))
-    lines.push_back(reason_sentences({cause}));
+  std::vector<Message> causes = finding.symptom ? short_causes(finding) : finding_reasons(finding);
+  // The entry under Result also has the causes in the other partitions of the wait.
+  if (problem != nullptr && !problem->short_parts.empty() && problem->short_parts[0].span.begin == finding.from)
+    causes = problem->short_parts[0].reasons;
+  for (const Message& cause : causes) lines.push_back(reason_sentences({cause}));
   if (!lines.empty() && answer.share > 0 && answer.share < answer.total_affected)
     lines.push_back(say("why.share", {{"share", answer.share}, {"all", answer.total_affected}}));
   return lines;

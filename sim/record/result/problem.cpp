@@ -59,7 +59,8 @@ const std::vector<Finding>& findings_of(const Result& result, const Problem& pro
 }
 
 std::vector<Message> episode_causes(const Problem& problem, const ProblemPart& episode) {
-  if (!episode.reasons.empty() || problem.kind == SymptomKind::controller) return episode.reasons;
+  if (!episode.reasons.empty() || problem.kind == SymptomKind::controller || 8 * episode.amount < problem.total)
+    return episode.reasons;
   return {{"problem.no-listed-cause"}};
 }
 
