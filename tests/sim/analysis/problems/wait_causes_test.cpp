@@ -79,7 +79,7 @@ const Case kCases[] = {
     {"a member crashes",
      kTwoMembers + "consumers: { g: { topics: [t], members: 2, config: { session.timeout.ms: 15000 } } }\n"
                    "timeline: [{ at: 5s, crash: g/1 }]",
-     Figure::pause, "cause.member g/1"},
+     Figure::pause, "cause.member g/1; cause.rebalance"},
     {"a member restarts",
      kTwoMembers + "consumers: { g: { topics: [t], members: 2, config: { session.timeout.ms: 15000 } } }\n"
                    "timeline: [{ at: 5s, crash: g/1, for: 2s }]",
@@ -105,8 +105,8 @@ TEST_CASE("a wait has the causes of the closed list", "[causes]") {
 
 TEST_CASE("variants share the entry of a wait, and so do its repeats", "[causes]") {
   const std::vector<ResultEntry> entries =
-      result_entries(run_with("timeline: [{ at: 5s, every: 10s, freeze: broker 1, for: 2s }]\n"
-                              "variants: { all: {}, one: { producers.p.config.acks: 1 } }"),
+      result_entries(run_with("timeline: [{ every: 10s, freeze: broker 1, for: 2s }]\n"
+                              "variants: { safe: {}, fast: { producers.p.config.acks: 1 } }"),
                      false);
   REQUIRE(entries.size() == 1);
   CHECK(entries[0].statement.variants.size() == 2);
