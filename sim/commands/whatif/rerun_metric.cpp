@@ -91,6 +91,11 @@ Instant measured_from(const Scenario& scenario, const Result& result, const Symp
       first = std::min(first, result.timeline[i].at.value_or(kNever));
   const bool statistic = finding.scope == Finding::Scope::median || finding.scope == Finding::Scope::p99;
   if (first <= finding.to || (statistic && first != kNever)) return first;
+  // The table's longest wait covers all records after the start-up, so a rerun must not leave out the early ones.
+  if (const StartUpFigures* start_up = find_figures(result.start_ups, symptom.client);
+      start_up != nullptr && start_up->kind == StartUpFigures::Kind::none &&
+      finding.type() == FindingType::end_to_end_max)
+    return kStart;
   return statistic || find_figures(result.delivery, symptom.client) == nullptr ? kStart : finding.from;
 }
 
@@ -175,6 +180,20 @@ std::vector<std::string> candidates(const Scenario& scenario, const Result& resu
   return found;
 }
 
+// The time of the first fault that the finding blames. It is kNever if a condition or another entry decides that time,
+// because the fault then comes at another time in each rerun.
+Instant first_fixed_fault(const Scenario& scenario, const Result& result, const Symptom& symptom) {
+  if (!symptom.finding) return kNever;
+  Instant first = kNever;
+  bool is_fixed = false;
+  for (const std::size_t entry : symptom.finding->entries)
+    if (const Instant at = result.timeline.at(entry).at.value_or(kNever); at < first) {
+      first = at;
+      is_fixed = scenario.timeline[entry].when.kind == When::Kind::at;
+    }
+  return is_fixed ? first : kNever;
+}
+
 }  // namespace
 
 Symptom with_metric(const Scenario& scenario, const Result& result, Symptom symptom) {
@@ -184,9 +203,7 @@ Symptom with_metric(const Scenario& scenario, const Result& result, Symptom symp
   if (expressions.empty()) return symptom;
   Scenario measured = scenario;
   for (const std::string& expression : expressions) measured.show.push_back({"", expression, {}});
-  if (symptom.finding)
-    for (const std::size_t entry : symptom.finding->entries)
-      symptom.first_fault = std::min(symptom.first_fault, result.timeline.at(entry).at.value_or(kNever));
+  symptom.first_fault = first_fixed_fault(scenario, result, symptom);
   const WhatIfRun run = run_what_if(std::move(measured), symptom);
   if (run.unfinished) return symptom;
   symptom.fault_targets = run.fault_targets;
