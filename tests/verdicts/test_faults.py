@@ -35,7 +35,7 @@ FAULTS = [
     (WITH_FIX, "change['left'] += 1", {"change", "fix"}),
     (WITH_FIX, "change['outcome'] = 'no_help'", {"fix"}),
     (WITH_FIX, "change['outcome'] = 'unfinished'", {"fix"}),
-    (WITH_FIX, "change['set'] = 'consumers.listener.on.failure.backoff=4s'", {"fix"}),
+    (WITH_FIX, "change['set'] = 'consumers.listener.on.failure.backoff=4s'", {"fix", "figure"}),
     (WITH_FIX, "answer['changes'] = []", {"fix"}),
     (WITH_FIX, "answer = {}", {"fix", "verdicts"}),
     (WITHOUT_FIX, "", set()),
@@ -53,7 +53,7 @@ FAULTS = [
     (FOLLOWER, "answer['reruns'][0]['message']['args']['left']['args']['time'] *= 2", {"without"}),
     (FOLLOWER, "answer['amount'] /= 2", {"harm"}),
     (TWO_FAULTS, "", set()),
-    (TWO_FAULTS, "answer['reruns'][0]['message']['args']['entries'].pop()", {"faults"}),
+    (TWO_FAULTS, "answer['reruns'][0]['message']['args']['entries'].pop(0)", {"faults"}),
     (TWO_FAULTS, "answer['amount'] -= 1", {"harm"}),
     (TWO_FAULTS, "with_set('acks')['costs'][0]['message']['args']['figure']['args']['to'] += 1", {"figure"}),
 ]

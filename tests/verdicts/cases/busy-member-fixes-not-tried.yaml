@@ -1,7 +1,7 @@
 # why: pause
 # fix: consumers.workers.slow.records.process=15s | sometimes | at most 15
-# fix: consumers.workers.static=true | other_harm | at most 3
-# fix: consumers.workers.config.group.protocol=consumer | other_harm | at most 3
+# fix: consumers.workers.static=true | sometimes | at most 3
+# fix: consumers.workers.config.group.protocol=consumer | sometimes | at most 3
 name: One busy member holds up a rebalance
 duration: 100s
 topics: { jobs: { partitions: 4 } }

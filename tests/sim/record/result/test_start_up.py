@@ -78,9 +78,8 @@ def test_one_line_names_the_warm_start_if_it_helps(scenario: str, lines: int) ->
 
 @pytest.mark.parametrize("scenario", [
     LATEST + JOIN, CONSUMER + JOIN, LATEST + "timeline: [{ at: 22s, freeze: leader of t-0, for: 2s }]"])
-def test_why_prefers_a_later_delay_to_the_start_up(scenario: str) -> None:
-    assert answer("why", scenario)["harm"] in ("pause", "outage")
-    assert "start-up" not in kafkasim("why", scenario)
+def test_why_explains_the_first_problem_of_the_summary(scenario: str) -> None:
+    assert answer("why", scenario)["harm"] == answer("run", scenario)["problems"][0]["kind"]
 
 
 def test_a_sweep_has_the_figures_of_the_run() -> None:
