@@ -182,7 +182,9 @@ Message FactIndex::describe(ImpairmentId impairment) const {
   // A broker can use any ZooKeeper server, so the loss of one of them explains nothing.
   if (fault.kind == ImpairmentKind::partitioned && host_fact(fault.host).kind == HostFact::Kind::zookeeper) {
     std::vector<HostIndex> hosts = hosts_with_fault(facts, fault);
-    std::erase_if(hosts, [&](HostIndex host) { return host_fact(host).kind != HostFact::Kind::zookeeper; });
+    std::erase_if(hosts, [&](HostIndex host) {
+      return host_fact(host).kind != HostFact::Kind::zookeeper || std::count(peers.begin(), peers.end(), host) > 0;
+    });
     message.set({"host", names(hosts)});
   }
   const auto has_host = [&](const auto& link) { return link.first == fault.host || link.second == fault.host; };

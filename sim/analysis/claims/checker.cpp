@@ -24,7 +24,7 @@ class ClaimChecker {
 
   // Returns why a clause with single names fails, or "" if it holds.
   std::string objection(const Message& single, const FindingStep& step) const {
-    const std::vector<ClauseCondition> conditions = conditions_of(step);
+    const std::vector<ClauseCondition> conditions = conditions_of(single);
     if (conditions.empty()) return "it has no predicate";
     const std::vector<Span>& times = step.times;
     Instant end = std::max(finding_.to, finding_.stamp.at);
@@ -36,7 +36,7 @@ class ClaimChecker {
       end = std::min(end, std::max(finding_.from, finding_.stamp.at));
     for (const ClauseCondition& condition : conditions) {
       const auto holds = [&](Instant at) {
-        return condition.predicate->holds({run_, finding_, single, condition.operand, at});
+        return condition.predicate->holds({run_, finding_, step, single, condition.operand, at});
       };
       const bool is_true = !condition.predicate->is_state ? holds(end)
                            : times.empty()                ? holds_once(holds, {kStart, end})
@@ -45,10 +45,25 @@ class ClaimChecker {
                                : holds_throughout(holds, times);
       if (!is_true) return std::string{condition.predicate->name} + " does not hold";
     }
+    for (const char* argument : {"trigger", "cause", "fault", "limit"})
+      if (std::string inner = objection_to_parts(single.find(argument)); !inner.empty()) return inner;
     return times.empty() || concerns_a_record(step) ? "" : "no record of the finding waits then";
   }
 
  private:
+  // The clauses inside a clause, such as the decision that started a rebalance. Some of them only join others.
+  std::string objection_to_parts(const MessageArgument* argument) const {
+    if (argument == nullptr) return "";
+    std::string found;
+    for (const Message& part : argument->messages) {
+      if (conditions_of(part).empty())
+        for (const MessageArgument& inner : part.arguments()) found += objection_to_parts(&inner);
+      else
+        for (const Message& single : single_clauses(part)) found += objection(single, {});
+    }
+    return found;
+  }
+
   template <class Holds>
   bool holds_once(const Holds& holds, Span span) const {
     const std::vector<Instant> changes = run_.changes_in(span);
@@ -150,6 +165,10 @@ std::optional<std::int64_t> figure_of(const Finding& finding, const Result& resu
 }
 
 }  // namespace
+
+std::string objection_to(const RunStates& run, const Finding& finding, const FindingStep& step) {
+  return ClaimChecker{run, finding}.objection(step.clause, step);
+}
 
 void check_claims(const View& view, const Facts& facts, Result& result) {
   const RunStates run{view, facts, result};

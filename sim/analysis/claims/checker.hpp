@@ -9,7 +9,11 @@
 
 namespace kafkasim::sim {
 
+class RunStates;
 class View;
+
+/// Why the checker rejects a step of the finding, or "" if it holds. Its clause has one name in each argument.
+std::string objection_to(const RunStates& run, const Finding& finding, const FindingStep& step);
 
 /// Removes each clause that fails one of these rules, and lists it in `result.failed_claims`:
 ///

@@ -3,35 +3,30 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
+#include "sim/common/text/catalogue.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 // The predicates, each as NAME or NAME:OPERAND, and the templates whose clauses must satisfy all of them.
+// The operand * stands for the last word of the template's id.
 constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
-    // Faults. A decision needs no row.
-    {"fault:crashed", "impairment.crashed"},
-    {"fault:power_lost", "impairment.power-lost"},
-    {"fault:shut_down", "impairment.shut-down"},
-    {"fault:halted", "impairment.halted"},
-    {"fault:exited", "impairment.exited"},
-    {"fault:frozen", "impairment.frozen"},
-    {"fault:partitioned on_the_way", "impairment.partitioned"},
-    {"fault:messages_held", "impairment.messages-held"},
-    {"fault:messages_dropped", "impairment.messages-dropped"},
-    {"fault:slow_link", "impairment.slow-link"},
-    {"fault:lossy_link", "impairment.lossy-link"},
-    {"fault:narrow_link", "impairment.narrow-link"},
-    {"fault:slow_disk", "impairment.slow-disk"},
-    {"fault:disk_full", "impairment.disk-full"},
-    {"fault:disk_failed", "impairment.disk-failed"},
-    {"fault:data_lost", "impairment.data-lost"},
-    {"fault:slow_processing", "impairment.slow-processing"},
-    {"fault:sleeping", "impairment.sleeping"},
-    {"fault:wrong_clock", "impairment.wrong-clock"},
-    {"fault:log_damaged", "impairment.log-damaged"},
+    // Faults. A decision needs no row, unless it states more than the recorded decision has.
+    {"fault:*",
+     "impairment.crashed impairment.power-lost impairment.shut-down impairment.halted impairment.exited "
+     "impairment.frozen impairment.messages-held impairment.messages-dropped impairment.slow-link "
+     "impairment.lossy-link impairment.narrow-link impairment.slow-disk impairment.disk-full impairment.disk-failed "
+     "impairment.data-lost impairment.slow-processing impairment.sleeping impairment.wrong-clock "
+     "impairment.log-damaged"},
+    {"fault:* on_the_way", "impairment.partitioned"},
     {"fault", "impairment.restart-failed impairment.failed-over"},
-    {"group", "decision.activity"},
+    {"fault_ended", "reason.healed reason.resent-by-tcp"},
+    {"fault_ended:slow-processing", "reason.polled-while-slow"},
+    {"activity", "decision.activity"},
+    {"left_group", "decision.poll_interval_exceeded"},
+    {"versions:*",
+     "decision.metadata_version_finalized decision.upgrade_rejected decision.downgrade_rejected "
+     "decision.broker_too_old decision.controller_too_old"},
     {"decided:poll_interval_exceeded", "story.late-poller-rejoins reason.no-leave"},
     {"decided:client_session_expired", "reason.new-member-id"},
 
@@ -41,7 +36,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"had_condition:host lost_role:isr", "cause.follower"},
     {"had_condition:host in_isr:host kept_role:isr", "cause.follower-kept"},
     {"in_isr:host leads:leader was_cut_from_controller:leader", "cause.isr-not-changed"},
-    {"in_isr:host had_fault", "cause.slow-follower"},
+    {"in_isr:host", "cause.slow-follower"},
     {"was_unavailable:minimum", "cause.min-isr"},
     {"was_unavailable:leader", "cause.no-leader"},
     {"had_condition:host one_replica replica:host", "cause.only-replica"},
@@ -62,208 +57,339 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"exceeds_limit", "cause.limit"},
     {"was_cut", "cause.cut"},
     {"queued_requests", "cause.queued"},
+    {"role",
+     "cause.leader cause.leader-kept cause.follower cause.follower-kept cause.isr-not-changed cause.slow-follower "
+     "cause.min-isr cause.only-replica cause.no-leader cause.new-session cause.new-session.zookeeper "
+     "cause.unaware-leader cause.transaction"},
+    {"min_isr got_error", "cause.min-isr"},
+    {"seen:stale_leader", "cause.no-response cause.unaware-leader"},
+    {"seen:transaction stated_condition:host", "cause.transaction"},
+    {"renewed", "cause.member cause.new-member-id"},
+    {"controller_task", "cause.no-controller"},
+    {"long_record", "cause.long-record"},
+    {"overload_details", "cause.overload"},
+    {"limit_details", "cause.limit"},
 
-    // Partitions and replicas.
-    {"leads:host in_condition:host", "wait.failover wait.failover.zookeeper"},
-    {"leads:broker", "reason.offline-not-reported reason.coordinator"},
-    {"no_leader", "wait.no_leader reason.no-coordinator"},
-    {"does_not_lead:peer alive:host", "wait.stale_leader wait.former-leader-request"},
-    {"isr_size:observed", "wait.min_isr"},
-    {"in_isr:peer in_condition:peer", "wait.follower"},
-    {"outside_isr:peer", "wait.removed-follower"},
-    {"in_condition:peer", "wait.unreachable"},
-    {"fault:partitioned", "wait.unreachable-leader"},
-    {"in_isr:broker", "reason.coordinator-follower"},
-    {"replica:peer", "wait.joining-follower wait.follower_high_watermark"},
-    {"outside_isr:broker", "reason.recently-caught-up"},
-    {"replica:host", "wait.damaged_log"},
-    {"one_replica", "reason.one-replica"},
-    {"missing", "wait.topic_missing"},
-    {"reassigning",
-     "reason.reassignment reason.copies-the-log reason.new-replica-behind reason.new-replica-at-invalid-batch "
-     "reason.old-replica-needed reason.no-batch-to-fetch reason.in-sync-traffic"},
-    {"changed",
-     "reason.leader-changed position.new-partition reason.partitions-added loss.joined-without loss.replicas-removed "
-     "loss.last-in-sync"},
-    {"had_fault",
-     "reason.not-rejoined wait.isr_change wait.isr-expansion wait.isr-write reason.all-replicas-down "
-     "reason.not-reassigned reason.healed reason.controller-unavailable reason.leave-not-stored wait.retransmission "
-     "wait.dead_connection wait.former_controller wait.no_session wait.no-broker-session wait.fresh_session "
-     "wait.fresh_session.zookeeper"},
-    {"elected", "reason.session-restarted"},
-    {"no_controller",
-     "wait.no_majority wait.controller_election wait.zookeeper_down wait.controller_session wait.controller_loading"},
-    {"uses:voters", "reason.split-votes"},
-
-    // A host that waits or works has a process.
-    {"alive:host",
-     "wait.circuit_breaker "
-     "wait.metadata wait.topic-metadata wait.producer_id wait.in_flight_limit wait.retry_backoff wait.coordinator "
-     "wait.controller wait.controller.zookeeper wait.starting wait.previous_session wait.loading_logs "
-     "wait.applying_metadata wait.fetch_backoff wait.reconnect_backoff wait.network wait.bandwidth wait.disk "
-     "wait.cold_read wait.encrypting wait.copying wait.paused wait.positioning wait.reconciliation "
-     "wait.member_heartbeat reason.request reason.not-joined"},
-    {"alive:host in_condition:host", "wait.stopped-client wait.own-revocation"},
-    {"fault:shut_down", "wait.closing-client"},
-    {"running:host",
-     "wait.processing wait.retrying_record wait.between_polls wait.no-poll wait.committing wait.listener "
-     "wait.consume-timeout wait.share_commit wait.producer-call"},
-    {"alive:host librdkafka", "wait.idempotence-window wait.queue_backoff wait.error_backoff"},
-    {"alive:host librdkafka uses:security", "wait.denied-backoff"},
-    {"alive:host transactional", "wait.transaction-coordinator"},
-    {"alive:host uses:stores", "wait.restoring wait.restoring-all wait.restoring-wiped"},
-    {"alive:host uses:registry", "wait.schema_lookup wait.unreadable_record"},
-    {"alive:peer", "wait.rejected wait.fetch_min_bytes.librdkafka wait.fetch_min_bytes wait.request_queue"},
-    {"alive:host alive:peer", "wait.fetch_wait.librdkafka wait.fetch_wait wait.replica_fetch_wait"},
-    {"alive:host alive:peer uses:quotas", "wait.produce_quota wait.fetch_quota wait.request_quota"},
-
-    // Groups.
-    {"not_started", "wait.not_started"},
-    {"rebalancing", "wait.rejoin wait.initial_delay"},
-    {"assigning", "wait.target_assignment"},
-    {"rebalanced",
-     "wait.rejoin.consumer-protocol wait.heartbeat wait.revocation reason.rebalance-trigger "
-     "reason.rebalance-in-progress position.revoked position.closed-in-rebalance"},
-    {"had_fault:host", "wait.share_session"},
-    {"group",
-     "wait.session wait.session.consumer-protocol wait.static_session wait.static_session.consumer-protocol "
-     "wait.no_members wait.no-subscriber wait.partition_unknown.librdkafka wait.partition_unknown "
-     "wait.partition_unknown.consumer-protocol wait.fetch_size reason.assigned-twice reason.failing-offset "
-     "reason.failing-record reason.failing-period reason.auto-commit reason.preloaded reason.hot-partition "
-     "reason.one-consumer-each reason.uneven reason.between-commits reason.uncommitted reason.committed-first "
-     "reason.attempts-failed reason.skipped-again reason.retry-topic reason.threads reason.split-keys "
-     "reason.several-partitions reason.stored-out-of-order reason.deduplicated reason.key-in-topics "
-     "reason.higher-offset-first reason.processed-late reason.delivered-sooner reason.worker-order "
-     "reason.held-for-workers"},
-    {"missed", "reason.other-application"},
-    {"new_group_id", "position.new-group-id"},
-    {"has_workers", "reason.own-commit position.own-commit"},
-    {"stated_threads", "reason.auto-commit reason.offset-stored"},
-    {"has_workers rebalanced", "reason.revocation-commit reason.former-owner"},
-    {"rates capacity", "reason.capacity"},
-    {"full_poll decided:poll_interval_exceeded", "reason.full-poll reason.long-record"},
-    {"went_back", "reason.went-back"},
-    {"took_over:previous", "reason.taken-over"},
-    {"elected:leader led:former", "reason.coordinator-moved"},
-    {"outside_isr:broker leads:leader", "reason.shared-connection"},
-    {"rates", "reason.rates reason.inflow reason.share.rates"},
-    {"moved_position",
-     "position.not-validated position.admin-reset position.never-commits position.passed-unprocessed position.seek "
-     "position.seek-after-failure position.own-offsets position.out-of-range position.never-committed position.reset "
-     "position.committed position.committed-behind position.committed-ahead position.rest-in-log "
-     "position.dropped-poll reason.moved-without-commit reason.reset-without-commit"},
-    {"elected:leader",
-     "position.shorter-leader loss.led-without loss.not-replicated loss.unclean-election "
-     "loss.requested-unclean-election divergence.unclean-election"},
-    {"share_group",
-     "wait.share_joining wait.share_state wait.share_lock wait.share_lock_limit wait.share_held_batch "
-     "reason.share.lock-expired reason.share.too-many-records reason.share.large-polls reason.share.released "
-     "reason.share.rejected reason.share.session-closed reason.share.connection-closed reason.share.new-leader "
-     "reason.share.state-lost reason.share.delivery-limit reason.share.unexpected-fetch-error "
-     "reason.share.processing-failed reason.share.accepted-first reason.share.reset reason.share.deleted "
-     "reason.share.parallel reason.share.redelivery-order"},
-    {"slow_record",
-     "slow.message slow.one-record slow.one-message slow.records slow.messages slow.backlog slow.commit-waits"},
-    {"read_aborted", "reason.read-uncommitted reason.read-uncommitted.share"},
-    {"librdkafka",
-     "reason.offset-stored reason.offset-stored.timer reason.offset-stored.close reason.shared-prefetch-queue "
-     "reason.waited-for-queue loss.implicit-acknowledgement"},
-
-    // Records and producers.
-    {"acks:0", "loss.acks-0 reason.no-response-to-denial"},
-    {"acks:1 led:broker", "loss.acks-1"},
-    {"acks:all led:broker", "loss.only-in-sync"},
+    // Lost records.
+    {"acks:0", "loss.acks-0"},
+    {"acks:1", "loss.acks-1"},
     {"acks:all", "loss.acks-all"},
-    {"led:broker", "loss.appended loss.not-leader-yet loss.former-leader copy.appended-before copy.not-acknowledged"},
-    {"lost_log:broker", "loss.truncated-as-follower loss.truncated-to-high-watermark loss.truncated-to-epoch-end"},
-    {"lost_log", "loss.not-flushed position.truncated position.offsets-lost reason.share.offsets-reused"},
-    {"uses:old_replication",
-     "loss.epoch-unknown loss.below-epoch-start loss.diverged-leader divergence.records divergence.high-watermark "
-     "divergence.single-round divergence.missed-epoch divergence.stopped divergence.stopped-by-model"},
-    {"unusual_batch",
-     "loss.sent-to-former-leader loss.never-appended loss.attempt-failed copy.repeats-older-records copy.late-request "
-     "copy.retried copy.overtaken copy.arrived-after-failure"},
-    {"resent_while_pending", "copy.resent-while-pending copy.new-sequence copy.first-partition"},
-    {"not_idempotent unusual_batch", "copy.also-retried"},
-    {"not_idempotent", "copy.not-idempotent copy.not-idempotent.librdkafka"},
-    {"failed",
-     "copy.outside-transaction reason.answer reason.uncaught reason.records-failed reason.forward-fails "
-     "reason.stopped-after reason.aborted-before-sending reason.assignor-not-supported reason.member-epoch-outdated "
-     "reason.no-common-assignor"},
-    {"failed", "reason.fatal-error"},
-    {"failed transactional", "reason.only-abort"},
-    {"lost_log", "reason.group-lost"},
-    {"rebalanced", "reason.newer-generation"},
-    {"group", "reason.redelivered-age reason.slowest-redelivered"},
-    {"had_fault", "reason.last-isr-unavailable reason.polled-while-slow reason.late-request reason.resent-by-tcp"},
-    {"uses:producers", "reason.queued-requests"},
-    {"partition_share", "reason.sticky-skew"},
-    {"fenced", "reason.fenced-by-successor reason.fenced-by-timeout"},
-    {"transactional",
-     "wait.transaction wait.hanging_transaction wait.pending_offsets reason.transaction-not-ended "
-     "reason.fenced-by-admin reason.markers reason.idle-in-transaction reason.no-call reason.never-ended"},
-    {"blocked", "reason.backpressure reason.blocked-in-call"},
-    {"uses:producers",
-     "wait.linger copy.resent reason.partitioners-differ reason.key-salted reason.other-keys-spread "
-     "reason.keys-ignored reason.checked-before-compression"},
-    {"record_waited", "reason.delayed-record"},
-    {"fault:wrong_clock", "reason.wall-clock"},
-    {"had_outage", "reason.behind-backlog"},
-    {"latency_part",
-     "split.client_queue split.retries split.network split.broker_queue split.append split.replication "
-     "split.verification split.compression split.purgatory split.throttled"},
-    {"deleted",
-     "position.deleted-unread position.partly-deleted position.new-topic position.of-deleted-topic "
-     "reason.old-timestamps"},
-    {"decided:topic_deleted", "reason.fewer-partitions"},
-    {"compacted", "reason.superseded reason.aborted-records reason.old-tombstones"},
-    {"uncleaned",
+    {"acks:alone", "loss.only-in-sync"},
+    {"acks:any led:broker", "loss.appended"},
+    {"acks:by-follower led:broker", "loss.not-leader-yet"},
+    {"acks:any led:broker elected:leader", "loss.former-leader"},
+    {"acks:by-former-leader attempt:never-appended", "loss.sent-to-former-leader"},
+    {"attempt:*", "loss.never-appended"},
+    {"attempt:failed", "loss.attempt-failed"},
+    {"attempt:failed producer:librdkafka", "loss.implicit-acknowledgement"},
+    {"appended:mistaken", "loss.reused-sequence loss.taken-for-retry"},
+    {"elected:leader", "loss.led-without loss.not-replicated"},
+    {"changed:unclean", "loss.unclean-election divergence.unclean-election"},
+    {"changed:requested-unclean", "loss.requested-unclean-election"},
+    {"changed:joined", "loss.joined-without"},
+    {"changed:joined term_began_at:start", "loss.below-epoch-start"},
+    {"changed:*", "loss.last-in-sync"},
+    {"lost_log:replica", "loss.replicas-removed"},
+    {"lost_log:unflushed", "loss.not-flushed"},
+    {"lost_log:truncated", "loss.truncated-as-follower"},
+    {"lost_log:to-high-watermark", "loss.truncated-to-high-watermark loss.epoch-unknown"},
+    {"lost_log:to-epoch-end", "loss.truncated-to-epoch-end"},
+    {"lost_log:by-fault", "reason.group-lost"},
+    {"diverged:any elected:broker", "loss.diverged-leader"},
+    {"diverged:*", "divergence.records divergence.high-watermark divergence.single-round divergence.missed-epoch"},
+    {"diverged:any", "divergence.stopped divergence.stopped-by-model"},
+
+    // Duplicated, reordered and failed records.
+    {"appended:before-retry", "copy.appended-before"},
+    {"appended:before-failure", "copy.not-acknowledged"},
+    {"appended:after-failure", "copy.arrived-after-failure quota.read-after-failure"},
+    {"appended:late", "copy.late-request"},
+    {"appended:*", "copy.outside-transaction"},
+    {"appended:first failed:process-ended", "reason.late-request"},
+    {"appended:twice producer:not-idempotent", "copy.also-retried"},
+    {"attempt:*", "copy.retried"},
+    {"attempt:retried records:reordered", "copy.overtaken"},
+    {"records:duplicated records:reordered", "copy.repeats-older-records"},
+    {"records:reordered", "reason.stored-out-of-order copy.real.overtaken"},
+    {"producer:*",
+     "copy.not-idempotent copy.resent-while-pending reason.key-salted reason.other-keys-spread reason.keys-ignored"},
+    {"producer:not-idempotent producer:librdkafka", "copy.not-idempotent.librdkafka"},
+    {"producer:resent-while-pending", "copy.first-partition"},
+    {"producer:resent-while-pending producer:idempotent", "copy.new-sequence"},
+    {"producer:may-resend failed:or-none", "copy.resent"},
+    {"partitioners_differ", "reason.partitioners-differ"},
+    {"failed:*",
+     "reason.answer reason.only-abort reason.aborted-before-sending reason.assignor-not-supported "
+     "reason.member-epoch-outdated reason.no-common-assignor reason.rebalance-in-progress "
+     "reason.share.unexpected-fetch-error"},
+    {"failed:any", "reason.uncaught reason.forward-fails"},
+    {"failed:records", "reason.records-failed"},
+    {"failed:fatal", "reason.stopped-after"},
+    {"failed:permanent", "reason.fatal-error"},
+    {"failed:send producer:compresses", "reason.checked-before-compression"},
+    {"fenced:successor", "reason.fenced-by-successor"},
+    {"fenced:timeout", "reason.fenced-by-timeout"},
+    {"fenced:admin", "reason.fenced-by-admin"},
+    {"changed:leader", "reason.leader-changed"},
+    {"changed:created", "position.new-partition reason.partitions-added"},
+    {"fewer_partitions", "reason.fewer-partitions"},
+
+    // Retention and compaction.
+    {"old_timestamps", "reason.old-timestamps"},
+    {"compacted:*", "reason.superseded reason.aborted-records reason.old-tombstones"},
+    {"uncleaned:*",
      "uncleaned.active-segment uncleaned.newer-in-segment uncleaned.check-interval uncleaned.dirty-ratio "
      "uncleaned.min-compaction-lag uncleaned.high-watermark uncleaned.cleaner-disabled uncleaned.future-timestamp "
      "uncleaned.damaged-log uncleaned.open-transaction"},
+    {"missed_marker", "reason.marker-missed"},
+    {"missed_marker:compacted", "reason.marker-compacted"},
 
-    // These clauses repeat what one part of the model has recorded about itself.
-    {"uses:mirror mirror_could_read", "failover.not-replicated"},
-    {"uses:mirror",
-     "failover.compacted failover.latency-before failover.latency-after failover.redelivered-age failover.waited "
-     "failover.not-started failover.waited-for-ack failover.first-rebalance failover.mirror-round-trip "
-     "failover.mirror-wait failover.full-fetches failover.caught-up failover.processing failover.poll-limit "
-     "failover.inflow failover.estimate failover.producer-latency failover.above-high-watermark failover.never-fetched "
-     "failover.fetch-limit failover.saved-position failover.backlog failover.local-topic failover.earliest "
-     "failover.latest failover.same failover.same-out-of-range failover.never-committed failover.group-not-listed "
-     "failover.no-checkpoint failover.not-synced failover.sync-disabled failover.uncommitted failover.translation "
-     "failover.checkpoint failover.synced"},
-    {"uses:queues",
-     "queue.after-snapshot queue.not-flushed queue.throttled queue.attempts-failed queue.no-consumer "
-     "queue.visibility-timeout queue.unacknowledged queue.parallel"},
-    {"uses:registry",
+    // The positions and offsets of groups.
+    {"position:*",
+     "position.not-validated position.admin-reset position.seek position.seek-after-failure position.own-offsets "
+     "position.out-of-range position.never-committed position.committed position.committed-behind "
+     "position.committed-ahead position.truncated position.offsets-lost position.deleted-unread position.new-topic "
+     "position.of-deleted-topic position.revoked reason.moved-without-commit reason.reset-without-commit "
+     "reason.taken-over"},
+    {"position:* member:*", "position.own-commit"},
+    {"position:seek-after-failure member:drops-polls", "position.dropped-poll"},
+    {"position:closed rebalanced", "position.closed-in-rebalance"},
+    {"reset:*", "position.reset"},
+    {"member:*", "position.never-commits"},
+    {"counted:*", "position.partly-deleted position.rest-in-log reason.went-back"},
+    {"history:unprocessed history:jump", "position.passed-unprocessed"},
+    {"term_began_at:offset", "position.shorter-leader"},
+    {"new_group_id", "position.new-group-id"},
+    {"offsets", "reason.uncommitted reason.markers"},
+    {"rebalanced", "reason.rebalance-trigger reason.newer-generation"},
+
+    // The applications of groups.
+    {"history:unprocessed member:*", "reason.auto-commit reason.own-commit reason.revocation-commit"},
+    {"history:unprocessed member:own-commits", "reason.committed-first"},
+    {"history:unprocessed member:stores-offsets", "reason.offset-stored"},
+    {"history:unprocessed member:stores-offsets history:commit", "reason.offset-stored.timer"},
+    {"history:unprocessed member:stores-offsets fault:exited", "reason.offset-stored.close"},
+    {"history:stale-read member:assigns", "reason.assigned-twice"},
+    {"history:aborted-reads member:reads-uncommitted", "reason.read-uncommitted reason.read-uncommitted.share"},
+    {"history:redelivered", "reason.redelivered-age reason.slowest-redelivered"},
+    {"history:takeover acted:overtaken member:workers", "reason.former-owner"},
+    {"history:*",
+     "reason.preloaded reason.one-consumer-each reason.uneven reason.between-commits reason.split-keys "
+     "reason.several-partitions reason.processed-late reason.delivered-sooner"},
+    {"acted:failed", "reason.failing-offset reason.failing-record"},
+    {"acted:*", "reason.skipped-again reason.retry-topic reason.key-in-topics reason.higher-offset-first"},
+    {"acted:given-up member:*", "reason.attempts-failed reason.failing-period"},
+    {"member:*",
+     "reason.threads reason.worker-order reason.deduplicated reason.output-first reason.offsets-first "
+     "reason.shared-group reason.no-seek-after-abort"},
+    {"member:workers", "reason.held-for-workers"},
+    {"member:prefetches", "reason.shared-prefetch-queue"},
+    {"missed", "reason.other-application"},
+    {"slow_record", "slow.one-record slow.one-message slow.records slow.messages slow.backlog"},
+    {"slow_record member:workers", "slow.commit-waits"},
+    {"inflow", "reason.hot-partition reason.uneven"},
+    {"rates", "reason.rates reason.inflow reason.share.rates"},
+    {"rates capacity", "reason.capacity"},
+    {"full_poll", "reason.full-poll reason.long-record"},
+    {"history:redelivered member:output-first", "store.changelog-first"},
+    {"history:redelivered", "store.counted-again"},
+    {"store:*", "store.never-counted store.changelog-lost store.changelog-deleted"},
+
+    // Share groups.
+    {"share_incident:*",
+     "reason.share.lock-expired reason.share.released reason.share.rejected reason.share.session-closed "
+     "reason.share.connection-closed reason.share.new-leader reason.share.state-lost reason.share.delivery-limit "
+     "reason.share.processing-failed"},
+    {"share_incident:* member:processing", "reason.share.too-many-records"},
+    {"share_history:*",
+     "reason.share.accepted-first reason.share.reset reason.share.deleted reason.share.parallel "
+     "reason.share.offsets-reused"},
+    {"history:redelivered", "reason.share.redelivery-order"},
+    {"large_polls", "reason.share.large-polls"},
+
+    // The second cluster.
+    {"mirrored:*",
+     "failover.not-replicated failover.above-high-watermark failover.never-fetched failover.mirror-round-trip "
+     "failover.mirror-wait failover.full-fetches failover.saved-position"},
+    {"mirrored:full-fetches", "failover.fetch-limit"},
+    {"mirrored:* failed_over:read", "failover.caught-up"},
+    {"compacted:any", "failover.compacted"},
+    {"failed_over:at",
+     "failover.latency-before failover.latency-after failover.waited failover.producer-latency failover.estimate "
+     "failover.waited-for-ack"},
+    {"failed_over:*", "failover.not-started failover.backlog failover.inflow"},
+    {"failed_over:at history:redelivered", "failover.redelivered-age"},
+    {"failed_over:at setting:time=group.initial.rebalance.delay.ms", "failover.first-rebalance"},
+    {"failed_over:at member:*", "failover.processing failover.poll-limit"},
+    {"resumed:*",
+     "failover.local-topic failover.earliest failover.latest failover.same failover.same-out-of-range "
+     "failover.never-committed failover.group-not-listed failover.no-checkpoint failover.not-synced "
+     "failover.sync-disabled failover.uncommitted failover.translation failover.checkpoint failover.synced"},
+
+    // Queues, schemas, access control and quotas.
+    {"queue_event:*", "queue.after-snapshot queue.not-flushed queue.visibility-timeout queue.unacknowledged"},
+    {"queue:*", "queue.throttled queue.attempts-failed queue.no-consumer queue.parallel"},
+    {"schema:*",
      "reason.schema-not-cached reason.schema-rejected reason.schema-unreadable reason.schema.add-required "
      "reason.schema.remove-required reason.schema.make-required reason.schema.change-type reason.registry-refused "
-     "reason.registry-timed-out reason.paused-before-resend"},
-    {"uses:security",
+     "reason.registry-timed-out"},
+    {"schema:failure producer:may-resend", "reason.paused-before-resend"},
+    {"denied:*",
      "reason.acl-denies reason.acl-closes reason.authentication-failed reason.certificate-expired "
-     "reason.credential-revoked reason.denied-heartbeat-is-fatal reason.producer-id-request-dropped"},
-    {"uses:quotas",
-     "quota.user quota.each-user quota.client quota.each-client quota.client-of-user quota.rate quota.percentage "
-     "quota.removed quota.read-after-failure quota.unread-at-the-end quota.shared quota.share-fetch"},
-    {"uses:stores",
-     "store.changelog-first store.counted-again store.never-counted store.changelog-lost store.changelog-deleted"},
-    {"uses:pipelines", "reason.output-first reason.offsets-first reason.shared-group reason.no-seek-after-abort"},
-    {"uses:applications",
-     "copy.real.unanswered copy.real.rejected copy.real.overtaken copy.real.not-idempotent reason.real.unanswered "
-     "reason.real.rejected reason.real.injected reason.real.earlier-attempts reason.real.first-unanswered "
-     "reason.real.first-rejected reason.real.request reason.real.broker reason.real.replication reason.real.response "
-     "loss.reused-sequence loss.taken-for-retry reason.real.killed reason.real.terminated reason.real.removed "
-     "reason.real.rejoined reason.real.left reason.real.disconnected reason.real.revoked reason.real.resumed-at-commit "
-     "reason.real.resumed-elsewhere reason.real.resumed-without-commit reason.real.no-lines reason.real.not-fetched "
-     "reason.real.commit reason.real.overtaking-commit reason.real.had-reached reason.real.session-expired "
-     "reason.real.assigned reason.real.unassigned reason.real.first-fetch reason.real.lag-rose reason.real.lag-stayed "
-     "reason.real.lag-fell reason.real.no-fetch"},
-    {"uses:compression", "reason.compressing reason.decompressing reason.recompressing reason.broker-recompressing"},
-    {"uses:bottleneck", "reason.bottleneck"},
-    {"uses:missed_markers", "reason.marker-missed reason.marker-compacted"},
-    {"uses:no_page_cache", "reason.no-page-cache"},
-    {"uses:random_access", "reason.random-access"},
+     "reason.credential-revoked reason.denied-heartbeat-is-fatal reason.producer-id-request-dropped "
+     "reason.no-response-to-denial"},
+    {"seen:produce_quota,request_quota acks:0", "quota.unread-at-the-end"},
+    {"seen:fetch_quota,request_quota share_incident:lock-expired", "quota.share-fetch"},
+    {"shares_quota", "quota.shared"},
+
+    // Real applications.
+    {"attempt:*",
+     "copy.real.unanswered copy.real.rejected reason.real.injected reason.real.first-unanswered "
+     "reason.real.first-rejected"},
+    {"attempt:last-unanswered", "reason.real.unanswered"},
+    {"attempt:last-rejected", "reason.real.rejected"},
+    {"no_producer_id", "copy.real.not-idempotent"},
+    {"real_batch:*",
+     "reason.real.earlier-attempts reason.real.request reason.real.broker reason.real.replication "
+     "reason.real.response"},
+    {"real_action:*", "reason.real.killed reason.real.terminated reason.real.removed"},
+    {"real_owner:*",
+     "reason.real.rejoined reason.real.left reason.real.disconnected reason.real.revoked reason.real.assigned "
+     "reason.real.unassigned reason.real.first-fetch reason.real.no-fetch"},
+    {"real_position:*",
+     "reason.real.resumed-at-commit reason.real.resumed-elsewhere reason.real.resumed-without-commit "
+     "reason.real.had-reached"},
+    {"real_commit:*", "reason.real.commit reason.real.overtaking-commit"},
+    {"real_gap:*", "reason.real.no-lines reason.real.not-fetched"},
+    {"real_expiry", "reason.real.session-expired"},
+    {"real_lag:*", "reason.real.lag-rose reason.real.lag-stayed reason.real.lag-fell"},
+
+    // The states of partitions and replicas.
+    {"leads:host in_condition:host", "wait.failover wait.failover.zookeeper"},
+    {"leads:broker seen:failover", "reason.offline-not-reported"},
+    {"leads:broker", "reason.coordinator"},
+    {"no_leader", "wait.no_leader reason.no-coordinator"},
+    {"does_not_lead:peer alive:host sampled:stale_leader,unobserved", "wait.stale_leader"},
+    {"does_not_lead:peer alive:host sampled:stale_leader,observed", "wait.former-leader-request"},
+    {"isr_size:observed min_isr", "wait.min_isr"},
+    {"in_isr:peer in_condition:peer sampled:follower,unobserved", "wait.follower"},
+    {"outside_isr:peer sampled:follower", "wait.removed-follower"},
+    {"replica:peer sampled:follower,observed", "wait.joining-follower"},
+    {"replica:peer sampled:* setting:time=replica.fetch.wait.max.ms", "wait.follower_high_watermark"},
+    {"sampled:follower", "reason.not-rejoined"},
+    {"outside_isr:broker replica:broker", "reason.recently-caught-up"},
+    {"in_condition:peer seen:request", "wait.unreachable"},
+    {"isolated_leader", "wait.unreachable-leader"},
+    {"in_isr:broker", "reason.coordinator-follower"},
+    {"replica:host sampled:*", "wait.damaged_log"},
+    {"one_replica", "reason.one-replica"},
+    {"no_replica", "reason.all-replicas-down"},
+    {"removed_replica", "reason.not-reassigned"},
+    {"in_isr:brokers unavailable:brokers clean_elections", "reason.last-isr-unavailable"},
+    {"missing sampled:*", "wait.topic_missing"},
+    {"reassigning", "reason.reassignment reason.copies-the-log"},
+    {"blocked_move:new-replica", "reason.new-replica-behind"},
+    {"blocked_move:old-replica", "reason.old-replica-needed"},
+    {"blocked_move:invalid-batch", "reason.new-replica-at-invalid-batch"},
+    {"reassigning compacted:last-batch", "reason.no-batch-to-fetch"},
+    {"reassigning in_sync_traffic", "reason.in-sync-traffic"},
+    {"sampled:isr_change,unobserved", "wait.isr_change"},
+    {"sampled:isr_change,observed", "wait.isr-expansion"},
+    {"sampled:isr_change", "wait.isr-write"},
+    {"elected:leader led:former", "reason.coordinator-moved"},
+    {"elected", "reason.session-restarted"},
+    {"outside_isr:broker leads:leader", "reason.shared-connection"},
+
+    // The control plane.
+    {"no_controller seen:*",
+     "wait.no_majority wait.controller_election wait.zookeeper_down wait.controller_session wait.controller_loading"},
+    {"seen:no_session,unobserved", "wait.no_session"},
+    {"seen:no_session,observed", "wait.no-broker-session"},
+    {"sampled:*", "wait.former_controller wait.fresh_session"},
+    {"sampled:fresh_session", "wait.fresh_session.zookeeper"},
+    {"sampled:controller", "reason.controller-unavailable"},
+    {"alive:host sampled:controller", "wait.controller wait.controller.zookeeper"},
+    {"split_votes", "reason.split-votes"},
+
+    // The states of clients, brokers and requests. A host that waits or works has a process.
+    {"alive:host sampled:*",
+     "wait.circuit_breaker wait.metadata wait.producer_id wait.starting wait.loading_logs wait.applying_metadata "
+     "wait.reconnect_backoff wait.network wait.bandwidth wait.disk wait.cold_read wait.encrypting wait.copying "
+     "wait.paused wait.positioning wait.reconciliation wait.member_heartbeat wait.schema_lookup "
+     "wait.unreadable_record"},
+    {"sampled:*", "wait.retransmission wait.dead_connection"},
+    {"alive:host sampled:metadata", "wait.topic-metadata"},
+    {"alive:host sampled:request", "reason.request"},
+    {"alive:host sampled:in_flight_limit,limited", "wait.in_flight_limit"},
+    {"alive:host queued:in_flight_limit,unlimited producer:librdkafka producer:idempotent", "wait.idempotence-window"},
+    {"alive:host sampled:* setting:time=retry.backoff.ms", "wait.retry_backoff"},
+    {"alive:host sampled:* setting:time=broker.session.timeout.ms", "wait.previous_session"},
+    {"alive:host sampled:* setting:time=replica.fetch.backoff.ms", "wait.fetch_backoff"},
+    {"alive:host sampled:coordinator,offsets", "wait.coordinator"},
+    {"alive:host sampled:coordinator,transactions", "wait.transaction-coordinator"},
+    {"alive:host sampled:* member:librdkafka", "wait.queue_backoff wait.error_backoff"},
+    {"alive:host sampled:error_backoff,error member:librdkafka", "wait.denied-backoff"},
+    {"alive:host sampled:restoring,limited", "wait.restoring"},
+    {"alive:host sampled:restoring,unlimited,unobserved", "wait.restoring-all"},
+    {"alive:host sampled:restoring,unlimited,observed", "wait.restoring-wiped"},
+    {"alive:host in_condition:host", "wait.stopped-client"},
+    {"in_force:shut-down", "wait.closing-client"},
+    {"running:host sampled:*",
+     "wait.processing wait.retrying_record wait.between_polls wait.committing wait.listener wait.share_commit"},
+    {"running:host sampled:between_polls,unlimited", "wait.no-poll"},
+    {"running:host sampled:fetch_wait,observed", "wait.consume-timeout"},
+    {"running:host sampled:processing,own-producer", "wait.producer-call"},
+    {"alive:peer sampled:*", "wait.rejected wait.request_queue"},
+    {"alive:peer sampled:fetch_min_bytes setting:size=fetch.min.bytes setting:max_wait=fetch.max.wait.ms",
+     "wait.fetch_min_bytes wait.fetch_min_bytes.librdkafka"},
+    {"alive:host alive:peer sampled:fetch_wait,unobserved setting:time=fetch.max.wait.ms",
+     "wait.fetch_wait wait.fetch_wait.librdkafka"},
+    {"alive:host alive:peer sampled:* setting:time=replica.fetch.wait.max.ms", "wait.replica_fetch_wait"},
+    {"alive:host alive:peer sampled:*", "wait.produce_quota wait.fetch_quota wait.request_quota"},
+    {"queued:* setting:time=linger.ms", "wait.linger"},
+    {"sampled:*", "wait.fetch_size"},
+    {"in_call:send", "reason.backpressure"},
+    {"in_call:send producer:librdkafka", "reason.waited-for-queue"},
+    {"in_call:any", "reason.blocked-in-call"},
+    {"in_call:none", "reason.idle-in-transaction reason.no-call"},
+    {"seen:transaction", "reason.never-ended"},
+    {"sampled:coordinator,transactions", "reason.transaction-not-ended"},
+    {"sampled:*", "wait.transaction wait.hanging_transaction wait.pending_offsets"},
+
+    // The states of groups.
+    {"not_started sampled:*", "wait.not_started"},
+    {"rebalancing sampled:rejoin,classic", "wait.rejoin"},
+    {"rebalancing sampled:* setting:time=group.initial.rebalance.delay.ms", "wait.initial_delay"},
+    {"assigning sampled:*", "wait.target_assignment"},
+    {"sampled:rejoin,consumer-protocol", "wait.rejoin.consumer-protocol"},
+    {"alive:host sampled:rejoin,classic", "reason.not-joined"},
+    {"sampled:* setting:time=heartbeat.interval.ms", "wait.heartbeat"},
+    {"sampled:revocation", "wait.revocation wait.own-revocation"},
+    {"sampled:session,classic setting:time=session.timeout.ms", "wait.session"},
+    {"sampled:session,consumer-protocol", "wait.session.consumer-protocol"},
+    {"sampled:static_session,classic setting:time=session.timeout.ms", "wait.static_session"},
+    {"sampled:static_session,consumer-protocol", "wait.static_session.consumer-protocol"},
+    {"seen:session,consumer-protocol fault:shut-down", "reason.leave-not-stored"},
+    {"sampled:no_members,unobserved", "wait.no_members"},
+    {"sampled:no_members,observed", "wait.no-subscriber"},
+    {"sampled:partition_unknown",
+     "wait.partition_unknown wait.partition_unknown.librdkafka wait.partition_unknown.consumer-protocol"},
+    {"sampled:*",
+     "wait.share_joining wait.share_session wait.share_state wait.share_lock wait.share_lock_limit "
+     "wait.share_held_batch"},
+    {"seen:target_assignment,share_joining,observed fault:wrong-clock", "reason.wall-clock"},
+
+    // Measured times.
+    {"record_waited", "reason.delayed-record"},
+    {"had_outage", "reason.behind-backlog"},
+    {"latency_part:*",
+     "split.client_queue split.retries split.network split.broker_queue split.append split.replication "
+     "split.compression split.purgatory split.throttled"},
+    {"latency_part:replication producer:transactional", "split.verification"},
+    {"latency_part:longest-queue", "reason.queued-requests"},
+    {"partition_share", "reason.sticky-skew"},
+    {"codec:*", "reason.compressing reason.decompressing reason.recompressing reason.broker-recompressing"},
+    {"hardware:*", "reason.bottleneck reason.no-page-cache reason.random-access"},
 };
 
 std::vector<std::string_view> words_of_rule(std::string_view text) {
@@ -284,30 +410,39 @@ const Predicate* rule_predicate(std::string_view name) {
   return predicate;
 }
 
-const std::vector<TemplateConditions>& conditions_by_template() {
-  static const auto kByTemplate = [] {
-    std::vector<TemplateConditions> rows;
-    for (const auto& [predicates, ids] : kClauseRules) {
-      std::vector<ClauseCondition> conditions;
-      for (const std::string_view word : words_of_rule(predicates)) {
-        const std::size_t colon = std::min(word.find(':'), word.size());
-        conditions.push_back({rule_predicate(word.substr(0, colon)), word.substr(std::min(colon + 1, word.size()))});
-      }
-      for (const std::string_view id : words_of_rule(ids)) rows.push_back({Message{id}, conditions});
-    }
-    return rows;
-  }();
-  return kByTemplate;
+TemplateConditions read_rule(std::string_view predicates, std::string_view id) {
+  TemplateConditions row{Message{id}};
+  for (const std::string_view word : words_of_rule(predicates)) {
+    const std::size_t colon = std::min(word.find(':'), word.size());
+    const std::string_view operand = word.substr(std::min(colon + 1, word.size()));
+    row.conditions.push_back(
+        {rule_predicate(word.substr(0, colon)), operand == "*" ? id.substr(id.rfind('.') + 1) : operand});
+  }
+  return row;
+}
+
+std::vector<TemplateConditions> read_rules() {
+  constexpr std::string_view kOfDecision = "decision.";
+  std::vector<TemplateConditions> rows;
+  for (const auto& [predicates, ids] : kClauseRules)
+    for (const std::string_view id : words_of_rule(ids)) rows.push_back(read_rule(predicates, id));
+  // The templates "decision.NAME" and "decision.NAME.VARIANT" state a recorded decision.
+  for (const Template& entry : templates()) {
+    if (!entry.id.starts_with(kOfDecision)) continue;
+    const std::string_view words = entry.id.substr(kOfDecision.size()), decision = words.substr(0, words.find('.'));
+    if (decision != "activity") rows.push_back({Message{entry.id}, {{rule_predicate("decided"), decision}}});
+  }
+  return rows;
 }
 
 }  // namespace
 
-std::vector<ClauseCondition> conditions_of(const FindingStep& step) {
+std::vector<ClauseCondition> conditions_of(const Message& clause) {
+  static const std::vector<TemplateConditions> kByTemplate = read_rules();
   std::vector<ClauseCondition> conditions;
-  for (const TemplateConditions& row : conditions_by_template())
-    if (row.wording.has_template_of(step.clause))
+  for (const TemplateConditions& row : kByTemplate)
+    if (row.wording.has_template_of(clause))
       conditions.insert(conditions.end(), row.conditions.begin(), row.conditions.end());
-  if (conditions.empty() && step.is(StepKind::decision)) return {{rule_predicate("decided"), name(step.decision)}};
   return conditions;
 }
 

@@ -13,7 +13,7 @@ struct ClauseCondition {
   std::string_view operand;
 };
 
-/// A step without conditions must not be printed.
-std::vector<ClauseCondition> conditions_of(const FindingStep& step);
+/// A clause without conditions must not be printed.
+std::vector<ClauseCondition> conditions_of(const Message& clause);
 
 }  // namespace kafkasim::sim

@@ -12,6 +12,7 @@ namespace kafkasim::sim {
 struct PredicateInput {
   const RunStates& run;
   const Finding& finding;
+  const FindingStep& step;
   const Message& clause;
   std::string_view operand;  // from the rule; most are names of the clause's arguments
   Instant at;                // for a state, the time; for an event, the latest time at which it can have occurred

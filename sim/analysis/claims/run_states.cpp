@@ -5,6 +5,7 @@
 
 #include "core/protocol/metadata_records.hpp"
 #include "sim/record/facts/control_facts.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 
 namespace kafkasim::sim {
 
@@ -17,6 +18,14 @@ RunStates::RunStates(const View& run_view, const Facts& recorded, const Result& 
     faults_[facts.hosts[fault.host].process].push_back(&fault);
     changes_.insert(changes_.end(), {fault.begin.at, fault.end.at});
   }
+  for (const WaitEdge& edge : facts.waits.edges) {
+    const auto kind = static_cast<std::size_t>(facts.waits.waits[edge.to].kind);
+    edges_by_kind.resize(std::max(edges_by_kind.size(), kind + 1));
+    edges_by_kind[kind].push_back(&edge);
+  }
+  changes_settings = view.outside() != nullptr;
+  for (const Entry& entry : view.scenario().timeline)
+    changes_settings = changes_settings || entry.is<verbs::AlterConfig>() || !entry.action().new_settings().empty();
   for (const StartFact& start : facts.starts) changes_.push_back(start.stamp.at);
   for (const auto& [tp, partition] : facts.partitions)
     for (const PartitionFact& change : partition.changes) changes_.push_back(change.stamp.at);

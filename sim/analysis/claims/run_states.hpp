@@ -1,5 +1,5 @@
 // The state of hosts, partitions and groups at any time of a finished run. It comes from the exact events in the facts,
-// and not from the samples of waits, from which the analysis takes its clauses about states.
+// and not from the samples of waits, which are only indexed here.
 #pragma once
 
 #include <map>
@@ -22,6 +22,10 @@ class RunStates {
   const View view;
   const Facts& facts;
   const Result& result;
+  /// The sampled edges of the wait-for graph, by the WaitKind of the state to which they lead.
+  std::vector<std::vector<const WaitEdge*>> edges_by_kind;
+  /// A restart, an admin client or a real application can have changed a setting.
+  bool changes_settings = false;
 
   /// These take a name as a clause prints it. The number of "topic orders" is -1.
   std::optional<HostIndex> host(const std::string& printed) const;

@@ -285,6 +285,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     const FactIndex index{view, facts, verdict};
     std::vector<StoryLine> lines = analyze(index, result);
     if (watch.edit_findings) watch.edit_findings(result);
+    if (watch.read_findings) watch.read_findings(view, facts, result);
     check_claims(view, facts, result);
     result.problems = list_problems(result);
     for (StoryLine& line : finding_lines(index, result.findings)) lines.push_back(std::move(line));

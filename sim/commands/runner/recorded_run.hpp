@@ -17,6 +17,8 @@
 namespace kafkasim::sim {
 
 class EventObserver;
+class View;
+struct Facts;
 struct RecordPicture;
 
 /// The Unix time of 2026-01-01T00:00:00Z. The date is fixed, so that equal runs write equal files.
@@ -40,6 +42,8 @@ struct RunWatch {
   std::function<std::pair<std::string, std::string>(const Scenario&, const Result&)> causes;
   /// Called between the analysis and the checker of its claims, so that a test can add a false one.
   std::function<void(Result&)> edit_findings{};
+  /// Called after that, so that a test can ask the checker about other claims.
+  std::function<void(const View&, const Facts&, const Result&)> read_findings{};
   /// Now and then: events so far and simulated time. False stops the run.
   std::function<bool(std::uint64_t, Instant)> go_on;
   /// After Ctrl-C or --timeout, the run settles briefly and returns a partial result.

@@ -126,8 +126,13 @@ FindingStep overload(const FactIndex& index, const FindingStep& capacity) {
     sentence.set({"partitions", members.at(member).partitions});
   if (time_per_record(index, member, period) != mean_time(spec.process))
     sentence.set({"slowed", Message{"cause.slowed"}});
+  // A partition without an owner is missing in `of_group`.
+  std::int64_t read = 0;
+  for (const ReadProgress& progress : index.facts.waits.progress)
+    read += progress.group == index.host_fact(member).spec ? 1 : 0;
   // The partition alone is too much for its member, and it gets twice as much as the others on average.
   if (const Inflow& own = members.at(member); rate_in(own.busiest, period).per_1000s > limit && partitions > 1 &&
+                                              partitions == read &&
                                               own.busiest * (partitions - 1) > 2 * (of_group - own.busiest))
     sentence.set({"hot", index.name(own.busiest_partition)}).set({"share", 100 * own.busiest / of_group});
   if (has_changing_load(index.view.scenario())) sentence.set({"since", period.begin}).set({"until", period.end});

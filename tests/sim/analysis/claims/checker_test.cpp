@@ -8,8 +8,8 @@
 #include "sim/commands/whatif/blame.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/record/result/reasons.hpp"
-#include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
 
 namespace kafkasim::sim::checker_test {
 
@@ -41,8 +41,8 @@ Result run_with(const std::function<void(Finding&)>& edit) {
   return *run_recorded(testing::load_text(kScenario).at(0), watch);
 }
 
-Message in_isr(const char* broker) {
-  return {"wait.follower", {{"peer", broker}, {"partition", "t-0"}, {"time", Duration{30s}}}};
+Message leader(const char* broker, const char* condition = "down") {
+  return {"wait.failover", {{"host", broker}, {"partition", "t-0"}, {"condition", condition}, {"time", Duration{9s}}}};
 }
 
 TEST_CASE("the checker removes a false clause and keeps the true ones", "[analysis]") {
@@ -56,17 +56,18 @@ TEST_CASE("the checker removes a false clause and keeps the true ones", "[analys
     std::vector<Span> times;
     bool holds = false;
   };
-  const Row rows[] = {{"a true state", in_isr("broker 2"), span(6s, 12s), true},
+  const Row rows[] = {{"a true state", leader("broker 1"), span(6s, 12s), true},
                       {"a true fault", crash("broker 4", 6s), {}, true},
-                      {"a state that never holds", in_isr("broker 4"), span(6s, 12s)},
+                      {"a state that never holds", leader("broker 4"), span(6s, 12s)},
                       {"a state that holds for a part of its time",
                        {"wait.network", {{"host", "broker 4"}, {"peer", "broker 2"}, {"time", Duration{1ms}}}},
                        span(5s, 12s)},
-                      {"a leader that is not frozen",
-                       {"wait.failover", {{"host", "broker 1"}, {"partition", "t-0"}, {"condition", "frozen"}, {"time", Duration{9s}}}},
+                      {"a leader that is not frozen", leader("broker 1", "frozen"), span(6s, 12s)},
+                      {"a state that no sample has",
+                       {"wait.follower", {{"peer", "broker 2"}, {"partition", "t-0"}}},
                        span(6s, 12s)},
-                      {"a state outside the wait", in_isr("broker 2"), span(1s, 4s)},
-                      {"a state that begins before the wait", in_isr("broker 2"), span(4s, 12s)},
+                      {"a state outside the wait", leader("broker 1"), span(1s, 4s)},
+                      {"a state that begins before the wait", leader("broker 1"), span(4s, 12s)},
                       {"a coordinator that has not moved",
                        {"reason.coordinator-moved",
                         {{"former", "broker 1"}, {"leader", "broker 3"}, {"at", kStart + 7s}}},
@@ -92,13 +93,19 @@ TEST_CASE("the checker removes a false clause and keeps the true ones", "[analys
 TEST_CASE("the checker removes a name that does not belong", "[analysis]") {
   const std::vector<Span> times{{kStart + 6s, kStart + 8s}};
   Result result = run_with([&](Finding& finding) {
-    Message both = in_isr("broker 3");
-    REQUIRE(both.absorb(in_isr("broker 4")));
+    Message both = leader("broker 1");
+    REQUIRE(both.absorb(leader("broker 4")));
     finding.explanation.steps.push_back(FindingStep{StepKind::state, both}.observe(times));
   });
   CHECK(result.failed_claims.size() == 1);
-  CHECK(failover_outage(result).explanation.steps.back().clause.find("peer")->names ==
-        std::vector<std::string>{"broker 3"});
+  CHECK(failover_outage(result).explanation.steps.back().clause.find("host")->names ==
+        std::vector<std::string>{"broker 1"});
+}
+
+TEST_CASE("one false cause removes all short causes of its finding", "[analysis]") {
+  Result result = run_with([](Finding& finding) { finding.causes = {leader("broker 1"), leader("broker 4")}; });
+  CHECK(result.failed_claims.size() == 1);
+  CHECK(failover_outage(result).causes.empty());
 }
 
 TEST_CASE("a cause that no clause states becomes unknown", "[analysis]") {

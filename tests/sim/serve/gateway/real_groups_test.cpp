@@ -1,48 +1,10 @@
 // The problems, the pauses and the lag of a real group, and the removal of its members.
 #include <algorithm>
 
-#include "tests/sim/serve/gateway/script.hpp"
+#include "tests/sim/serve/gateway/reader_script.hpp"
 
 namespace kafkasim::sim::wire::real_groups_test {
 namespace {
-
-// A member of g has fetched the offsets 0 to 3 of t-0.
-struct Reader : Script {
-  explicit Reader(const std::string& timeline = "") : Script{timeline, true} {
-    for (const char* value : {"a", "c"}) produce(testing::batch_of({value, std::string{value} + "2"}));
-    start();
-    fetch(0);
-    fetch(2);
-  }
-
-  void start() { member = join(60s); }
-  void process(std::initializer_list<int> offsets) {
-    for (const int offset : offsets)
-      client.hand_in({.kind = Input::Kind::witness, .bytes = "t-0@" + std::to_string(offset) + "\n"});
-  }
-  void commit_as_member(std::int64_t offset) {
-    ask(8, 7, [&](Data& request) {
-      partition_in(request.set_text("group", "g").set_text("member", member).set("generation", generation))
-          .set("offset", offset);
-    });
-    REQUIRE(partition_error() == ErrorCode::NONE);
-  }
-  void leave() {
-    ask(13, 1, [&](Data& request) { request.set_text("group", "g").set_text("member", member); });
-  }
-  // It leaves the group, and a new consumer fetches after `pause`.
-  void restart(Duration pause, std::int64_t offset) {
-    leave();
-    disconnect(0);
-    client.wait(pause - 300ms);  // each of the three requests takes 100 ms
-    start();
-    fetch(offset);
-  }
-
-  std::string member;
-};
-
-constexpr const char* kNoDelay = "cluster: { config: { group.initial.rebalance.delay.ms: 0 } }\n";
 
 const Problem& problem_of(const Result& result, std::string_view metric) {
   const auto found = std::find_if(result.problems.begin(), result.problems.end(),
@@ -60,7 +22,7 @@ Cause cause_of(const Result& result, const Problem& problem) {
 }  // namespace
 
 TEST_CASE("the missing records of a real group are a problem with a cause", "[serve]") {
-  Reader reader{kNoDelay};
+  ReaderScript reader{kNoDelay};
   Cause cause = Cause::committed_before_processing;
   SECTION("it commits first") { reader.process({0, 1}); }
   SECTION("later records are done first") {
@@ -78,7 +40,7 @@ TEST_CASE("the missing records of a real group are a problem with a cause", "[se
 }
 
 TEST_CASE("a record that a real group drops proves no early commit", "[serve]") {
-  Reader reader{kNoDelay};
+  ReaderScript reader{kNoDelay};
   reader.process({0, 2, 3});
   reader.commit_as_member(4);
   const Result result = reader.verdict();
@@ -91,7 +53,7 @@ TEST_CASE("a record that a real group drops proves no early commit", "[serve]") 
 }
 
 TEST_CASE("a real group without commits leaves the records before its next start behind", "[serve]") {
-  Reader reader{kNoDelay};
+  ReaderScript reader{kNoDelay};
   reader.process({0});
   reader.produce(testing::batch_of({"e", "f"}));
   reader.restart(2s, 6);
@@ -102,7 +64,7 @@ TEST_CASE("a real group without commits leaves the records before its next start
 
 TEST_CASE("a lasting lag of a real group is a problem only above one offset for each partition", "[serve]") {
   for (const int lag : {1, 2}) {
-    Reader reader{kNoDelay};
+    ReaderScript reader{kNoDelay};
     reader.commit_as_member(4 - lag);
     reader.client.wait(20s);
     CHECK(reader.verdict().problems.empty() == (lag == 1));
@@ -110,7 +72,7 @@ TEST_CASE("a lasting lag of a real group is a problem only above one offset for 
 }
 
 TEST_CASE("a real group that resumes elsewhere skips or repeats records", "[serve]") {
-  Reader reader{kNoDelay};
+  ReaderScript reader{kNoDelay};
   reader.process({0, 1, 2, 3});
   reader.commit_as_member(2);
   reader.produce(testing::batch_of({"e", "f"}));
@@ -133,13 +95,13 @@ TEST_CASE("a real group that resumes elsewhere skips or repeats records", "[serv
 }
 
 TEST_CASE("a partition of a real group pauses from its release until the next fetch", "[serve]") {
-  Reader reader{kNoDelay};
+  ReaderScript reader{kNoDelay};
   reader.restart(2500ms, 0);
   CHECK(Duration{problem_of(reader.verdict(), "pause").total} == 2500ms);
 }
 
 TEST_CASE("a partition of a real group pauses while the next consumer waits in vain", "[serve]") {
-  Reader reader{kNoDelay};
+  ReaderScript reader{kNoDelay};
   reader.disconnect(0);
   // The group waits for the first member, whose session lasts for 30 s.
   reader.ask_to_join();
@@ -150,7 +112,7 @@ TEST_CASE("a partition of a real group pauses while the next consumer waits in v
 }
 
 TEST_CASE("a partition of a real group pauses while its next owner does not fetch", "[serve]") {
-  Reader reader{kNoDelay};
+  ReaderScript reader{kNoDelay};
   reader.leave();
   reader.start();
   reader.client.wait(5s);
@@ -183,7 +145,7 @@ TEST_CASE("a member of the consumer protocol has a partition until it acknowledg
 }
 
 TEST_CASE("a figure that a real group does not show is unknown", "[serve]") {
-  Reader reader{kNoDelay};
+  ReaderScript reader{kNoDelay};
   SECTION("without witness lines") {
     reader.commit_as_member(3);
     const Result result = reader.verdict();
@@ -203,7 +165,7 @@ TEST_CASE("a figure that a real group does not show is unknown", "[serve]") {
 TEST_CASE("remove_members is repeated until a coordinator accepts it", "[serve]") {
   for (const std::string fault : {"crash", "power_loss", "freeze", "note"}) {
     INFO(fault);
-    Reader reader{std::string{kNoDelay} + "timeline: [{ at: 1s, " + fault +
+    ReaderScript reader{std::string{kNoDelay} + "timeline: [{ at: 1s, " + fault +
                   ": broker 1 }, { at: 1100ms, remove_members: app }, { at: 20s, expect: members(g) == 0 }]"};
     reader.client.wait(20s);  // the session would last for 30 s
     const Result result = reader.verdict();

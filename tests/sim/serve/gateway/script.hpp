@@ -18,10 +18,11 @@ inline ErrorCode first_error(const Data* response, std::string_view list) {
 // Broker 1 leads t-0 and t-1, and coordinates all groups and transactions.
 class Script {
  public:
-  explicit Script(const std::string& timeline = "", bool has_witness = false)
+  explicit Script(const std::string& timeline = "", bool has_witness = false, const std::string& application = "app")
       : client{
             testing::load_text(
-                "name: script\noutside: { app: { groups: [g] } }\n"
+                "name: script\noutside: { " + application +
+                ": { groups: [g] } }\n"
                 "topics: { t: { assignment: [[1, 2, 3], [1, 2, 3]] }, __consumer_offsets: { assignment: [[1, 2]] },\n"
                 "  __transaction_state: { assignment: [[1, 2, 3]] } }\n" +
                 timeline)
