@@ -70,14 +70,15 @@ bool has_overload_details(In in) {
   const HostIndex process = in.run.facts.hosts[*member].process;
   const Inflow inflow = inflow_of(in, process);
   const Instant from = at_nanoseconds(number_in(in, "from")), to = at_nanoseconds(number_in(in, "to"));
-  bool has_hot = in.clause.find("hot") == nullptr, is_slowed = in.clause.find("slowed") == nullptr;
-  for (const auto& [tp, records] : inflow.owned)
-    has_hot = has_hot || (inflow.of_group > 0 && states(in, "hot", tp) &&
-                          std::abs(100 * records / inflow.of_group - number_in(in, "share")) <= 1);
+  // The hot partition can belong to another member that the sentence names.
+  const bool has_hot =
+      in.clause.find("hot") == nullptr ||
+      (inflow.of_group > 0 && std::abs(100 * inflow.of_hot / inflow.of_group - number_in(in, "share")) <= 1);
+  bool is_slowed = in.clause.find("slowed") == nullptr;
   for (const Impairment* fault : in.run.faults_of(process))
     is_slowed = is_slowed || (fault->kind == ImpairmentKind::slow_processing && fault->begin.at <= to);
   return has_hot && is_slowed && states(in, "since", from) && states(in, "until", to) &&
-         states(in, "partitions", std::ssize(inflow.owned)) &&
+         states(in, "partitions", inflow.partitions) &&
          number_in(in, "most") * ((to - from) / 1ms) <= inflow.of_group * 1'000'000;
 }
 

@@ -148,8 +148,8 @@ Inflow inflow_of(In in, HostIndex member) {
       if (point.at <= from) first = point.log_end;
       if (point.at != to) continue;
       inflow.of_group += point.log_end - first;
-      if (point.owner == member && point.position >= 0)
-        inflow.owned.emplace_back(progress.partition, point.log_end - first);
+      if (states(in, "hot", progress.partition)) inflow.of_hot += point.log_end - first;
+      if (point.owner == member && point.position >= 0) ++inflow.partitions;
     }
   }
   return inflow;

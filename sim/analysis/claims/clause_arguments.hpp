@@ -59,8 +59,8 @@ bool concerns(In in, HostIndex client);
 
 /// The records that were written between the clause's times "from" and "to".
 struct Inflow {
-  std::vector<std::pair<TopicPartition, std::int64_t>> owned;  // to each partition that the member had at the end
-  std::int64_t of_group = 0;
+  std::int64_t of_group = 0, of_hot = 0;  // the second one is of the partition in the argument "hot"
+  std::int64_t partitions = 0;            // that the member had at the end
 };
 Inflow inflow_of(In in, HostIndex member);
 

@@ -366,7 +366,7 @@ bool has_rates(In in) {
 bool has_capacity(In in) {
   const HostIndex named = in.run.host(name_in(in, "member")).value_or(0);
   const ConsumerDriver* driver = in.run.view.consumer_driver(in.run.facts.hosts[named].process);
-  if (driver == nullptr || !states(in, "partitions", std::ssize(inflow_of(in, driver->host).owned))) return false;
+  if (driver == nullptr || !states(in, "partitions", inflow_of(in, driver->host).partitions)) return false;
   std::int64_t threads = std::max(1, driver->member.workers.threads);
   if (driver->member.workers.threads > 0 && driver->member.workers.order == WorkerSpec::Order::partition)
     threads = std::min({threads, number_in(in, "partitions"), number_in(in, "threads")});
