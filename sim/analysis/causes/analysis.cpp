@@ -80,7 +80,6 @@ void fill_in_names(const FactIndex& index, Finding& finding) {
   finding.variant = rule_variant(index, finding);
   finding.partition_names = index.names(finding.partitions);
   if (explanation.host) finding.deciding_host = index.host_fact(*explanation.host).name;
-  if (explanation.host) finding.deciding_broker = index.host_fact(*explanation.host).broker;
   const TopicId topic = explanation.partition.topic.known() || finding.partitions.empty()
                             ? explanation.partition.topic
                             : finding.partitions.front().topic;

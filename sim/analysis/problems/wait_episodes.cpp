@@ -110,7 +110,7 @@ bool follows_from(const Result& result, const Problem& wait, const Problem& caus
       is_told = is_told && has_cause(episode.reasons, step.clause);
       is_overload = is_overload || step.rates != FindingStep::Rates::none;
     }
-    if (is_told && cause.client == wait.client) return true;
+    if (is_told && cause.client == wait.client && cause.rank > wait.rank) return true;
     for (const std::size_t index : episode.findings) {
       const Finding& other = result.findings[index];
       if (!is_time(other.kind) || shared_time(own.span, {other.from, other.to}) < Duration{}) continue;

@@ -20,7 +20,8 @@ std::vector<const Remedy*> in_order_of_use(const std::vector<Remedy>& remedies);
 class AnswerText {
  public:
   /// `all` adds the states of the waits, the events, the whole history of a record, and the changes without effect.
-  AnswerText(const Answer& answer, std::size_t columns, bool all) : answer_{answer}, columns_{columns}, all_{all} {}
+  AnswerText(const Answer& answer, std::size_t columns, bool is_whole)
+      : answer_{answer}, columns_{columns}, all_{is_whole} {}
 
   /// The harm and its causes. It needs no rerun.
   std::string harm() const;

@@ -76,7 +76,6 @@ struct Finding {
   // The names behind the indices, for code that has only the result.
   std::vector<std::string> partition_names{};
   std::string deciding_host{}, deciding_topic{};  // of Explanation::host and Explanation::partition
-  BrokerId deciding_broker{};                     // known if Explanation::host is a broker
   std::string_view variant{};                     // of the rule's wording: see variant_id()
   std::set<std::size_t> entries{};                // the timeline entries that injected the impairments
 

@@ -61,6 +61,27 @@ const PartitionFact* removal_of(Chain chain, TopicPartition tp, HostIndex host, 
   return removal;
 }
 
+bool cuts_link(const Impairment& fault, HostIndex a, HostIndex b) {
+  return fault.kind == ImpairmentKind::partitioned &&
+         (std::binary_search(fault.links.begin(), fault.links.end(), std::pair{a, b}) ||
+          std::binary_search(fault.links.begin(), fault.links.end(), std::pair{b, a}));
+}
+
+bool is_cut_from_controller(Chain chain, HostIndex broker) {
+  for (const HostIndex server : chain.analyzer.index.control().servers)
+    if (chain.at < chain.fault->end.at && cuts_link(*chain.fault, broker, server)) return true;
+  return false;
+}
+
+// The request of the chain whose link the chain's fault has cut, or null.
+const Wait* cut_request(Chain chain) {
+  for (const WaitId id : chain.chain)
+    if (const Wait& wait = chain.analyzer.wait(id);
+        wait.kind == WaitKind::request && cuts_link(*chain.fault, wait.host, wait.peer))
+      return &wait;
+  return nullptr;
+}
+
 // --- Partitions
 
 // The changes around a time in which a partition has no leader, or else too small an ISR.
@@ -183,6 +204,7 @@ ListedCause failed_leader(Chain chain) {
   const Impairment& fault = *chain.fault;
   const MessageArgument host{"host", index.name(wait->host)};
   const PartitionFact* removal = removal_of(chain, wait->partition, wait->host, true);
+  if (removal != nullptr && removal->stamp.at < fault.begin.at) return {};
   const DecisionId expiry = removal == nullptr ? std::nullopt
                                                : chain.decision(wait->host, {Decision::broker_session_expired},
                                                                 removal->stamp.at - 1s, removal->stamp.at);
@@ -219,13 +241,13 @@ ListedCause failed_follower(Chain chain) {
   // A leader that cannot reach the controller cannot change its ISR, but the fault is then not the follower's.
   if (const Wait* controller = chain.find(WaitKind::controller);
       controller != nullptr && controller->host == wait->host)
-    return fault.kind != ImpairmentKind::partitioned || fault.end.at <= chain.at
-               ? ListedCause{}
-               : worded(
-                     about(index, "cause.isr-not-changed", wait->partition, {host, {"leader", index.name(wait->host)}}),
-                     wait->partition);
+    return !is_cut_from_controller(chain, wait->host) ? ListedCause{}
+                                                      : worded(about(index, "cause.isr-not-changed", wait->partition,
+                                                                     {host, {"leader", index.name(wait->host)}}),
+                                                               wait->partition);
   if (fault.kind != ImpairmentKind::partitioned && fault.host != wait->peer) return {};
   const PartitionFact* removal = removal_of(chain, wait->partition, wait->peer, false);
+  if (removal != nullptr && removal->stamp.at < fault.begin.at) return {};  // only the leader counts it
   const MessageArgument state{"condition", condition(fault, "cause.from-leader")};
   if (removal != nullptr && (removal->stamp.at <= fault.end.at || ends_process(fault.kind)))
     return worded(about(index, "cause.follower", wait->partition, {host, state, {"at", removal->stamp.at}}),
@@ -242,7 +264,7 @@ ListedCause former_leader(Chain chain) {
   if (wait == nullptr || chain.fault == nullptr || !is_host_outage(chain.fault->kind)) return {};
   const MessageArgument host{"host", index.name(wait->host)}, peer{"peer", index.name(wait->peer)};
   if (chain.find(WaitKind::controller) != nullptr)
-    return chain.fault->kind == ImpairmentKind::partitioned && chain.at < chain.fault->end.at
+    return is_cut_from_controller(chain, wait->peer)
                ? worded(about(index, "cause.unaware-leader", wait->partition, {host, peer}), wait->partition)
                : ListedCause{};
   const Wait* request = chain.find(WaitKind::request);
@@ -293,9 +315,9 @@ ListedCause member_session(Chain chain) {
               : std::nullopt)
     return removed_member(chain, fault->host, index.facts.decisions[*expiry], true);
   // An isolated owner waits for its brokers, but the expiry of its session ends the wait.
-  const Wait* request = chain.find(WaitKind::request);
-  const bool is_isolated_owner = session == nullptr && fault->kind == ImpairmentKind::partitioned &&
-                                 request != nullptr && index.host_fact(request->host).kind == HostFact::Kind::consumer;
+  const Wait* request = cut_request(chain);
+  const bool is_isolated_owner =
+      session == nullptr && request != nullptr && index.host_fact(request->host).kind == HostFact::Kind::consumer;
   if (session == nullptr && !is_isolated_owner) return {};
   const HostIndex member = session != nullptr ? session->host : request->host;
   const DecisionId removal =
@@ -404,8 +426,7 @@ ListedCause plain_fault(Chain chain) {
       chain.is_state(WaitKind::processing) || (chain.is_busy() && rebalance_step(chain).state != nullptr))
     return {};
   const MessageArgument from{"from", fault->begin.at}, to{"to", fault->end.at};
-  if (const Wait* request = chain.find(WaitKind::request);
-      request != nullptr && fault->kind == ImpairmentKind::partitioned)
+  if (const Wait* request = cut_request(chain))
     return worded({"cause.cut", {{"host", index.name(request->host)}, {"peer", index.name(request->peer)}, from, to}});
   if (is_process_outage(fault->kind) && !fault->cause && fault->kind != ImpairmentKind::exited)
     return worded({chain.find(WaitKind::no_members) != nullptr ? "cause.no-members" : "cause.stopped",
