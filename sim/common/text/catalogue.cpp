@@ -2,9 +2,6 @@
 
 #include <algorithm>
 #include <cstring>
-#include <map>
-
-#include "core/base/invariant.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -24,26 +21,6 @@ bool Template::lists(std::string_view name) const { return has_parameter(paramet
 
 bool Template::is_detail(std::string_view name) const {
   return parameters != nullptr && has_parameter(std::strchr(parameters, '|'), name);
-}
-
-const std::vector<Template>& templates() {
-  static const std::vector<Template> kSorted = [] {
-    std::map<std::string_view, const Template*> by_id;
-    for (const auto part :
-         {fact_templates,    finding_templates, rule_templates,     load_templates,      story_templates,
-          warning_templates, why_templates,     quota_templates,    diagram_templates,   summary_templates,
-          problem_templates, schema_templates,  command_templates,  share_templates,     mirror_templates,
-          outside_templates, control_templates, security_templates, operation_templates, test_templates,
-          picture_templates, cause_templates, short_templates})
-      for (const Template& entry : part()) {
-        const bool fresh = by_id.emplace(entry.id, &entry).second;
-        INVARIANT(fresh, "a message id has one template");
-      }
-    std::vector<Template> sorted;
-    for (const auto& [id, entry] : by_id) sorted.push_back(*entry);
-    return sorted;
-  }();
-  return kSorted;
 }
 
 std::string variant_id(std::string id, std::string_view variant) {
