@@ -123,7 +123,7 @@ def test_only_a_lesson_ends_with_an_answer():
 
 
 def test_the_leader_of_the_partition_requests_its_isr_change():
-    (change,) = (event for event in page_of("isolated")["story"] if "joins the ISR" in event["text"])
+    (change,) = (event for event in page_of("isolated")["story"] if "grows to" in event["text"])
     assert [sender for _, sender, _, _, what in change["led"]["messages"] if "AlterPartition" in what][-1] == "broker 2"
     assert [text.split(",")[0] for _, _, text in change["led"]["marks"] if "ISR" in text] == ["leader 2"]
 

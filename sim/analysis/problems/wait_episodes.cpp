@@ -71,21 +71,24 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   const std::vector<Finding>& findings = findings_of(result, problem);
   const Finding& longest = findings[episode.findings.front()];
   std::set<std::string> partitions;
-  std::vector<Span> periods{episode.span};
+  Span period = episode.span;
+  bool has_repeats = false, begins_together = longest.symptom.find("later") == nullptr;
   for (const std::size_t index : episode.findings) {
     const Finding& finding = findings[index];
-    if (!is_during(finding, episode)) {
-      const Span span{finding.from, finding.to};
-      const auto covers = [&](Span known) { return 2 * shared_time(known, span) >= span.end - span.begin; };
-      if (std::none_of(periods.begin(), periods.end(), covers)) periods.push_back(span);
-      continue;
-    }
+    const bool is_repeat = !is_during(finding, episode);
+    const bool has_new_partition = !finding.partition_names.empty() && !partitions.contains(finding.partition_names[0]);
+    has_repeats = has_repeats || is_repeat;
+    begins_together = begins_together && std::chrono::abs(finding.from - longest.from) < 1s;
+    period = envelope({period, {finding.from, finding.to}});
     partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
-    if (2 * finding.amount < longest.amount || finding.causes.empty()) continue;
+    if (8 * finding.amount < longest.amount || finding.causes.empty()) continue;
     const Message& cause = finding.causes.front().clause;
+    bool is_told = false;
     for (Message& known : episode.reasons)
-      if (subject_of(known) == subject_of(cause)) known.absorb(cause);
-    if (episode.reasons.size() == 1 && !has_cause(episode.reasons, cause)) episode.reasons.push_back(cause);
+      is_told = is_told || (subject_of(known) == subject_of(cause) && known.absorb(cause));
+    const bool is_new = !has_cause(episode.reasons, cause) || (has_new_partition && cause.find("partition") != nullptr);
+    if (!is_told && is_new && episode.reasons.size() == 1 && (!is_repeat || has_new_partition))
+      episode.reasons.push_back(cause);
   }
   Message& statement = episode.statement = problem.statement;
   if (problem.figure != Figure::outage && problem.figure != Figure::pause && problem.figure != Figure::delivery_gap)
@@ -95,9 +98,14 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   statement.set({"time", Duration{episode.amount}});
   if (!partitions.empty())
     statement.set({"partitions", partitions_named(result, partitions, problem.figure == Figure::pause)});
-  if (partitions.size() > 1) statement.set({"most", Message{"problem.up-to"}}).set({"count", partitions.size()});
+  if (partitions.size() > 1) statement.set({"count", partitions.size()});
+  if (partitions.size() > 1 || has_repeats) statement.set({"most", Message{"problem.up-to"}});
   if (longest.to >= kStart + result.simulated) statement.set({"note", Message{"problem.until-the-end"}});
-  if (periods.size() > 1) statement.set({"note", Message{"problem.longest-of", {{"count", periods.size()}}}});
+  // The times tell several episodes apart.
+  if (has_repeats || (!begins_together && problem.short_parts.size() > 1))
+    statement.set({"note", Message{"problem.period", {{"from", period.begin}, {"to", period.end}}}});
+  else if (problem.short_parts.size() > 1)
+    statement.set({"from", episode.span.begin});
 }
 
 // Whether the entry of `cause` explains the wait too: it has the wait's causes, or the same faults for about as long.
@@ -152,10 +160,7 @@ void add_short_episodes(const Result& result, Problem& problem) {
                                      {finding.from, finding.to}});
   }
   for (ProblemPart& episode : problem.short_parts) describe_episode(result, problem, episode);
-  if (problem.short_parts.empty()) return;
-  problem.statement = problem.short_parts.front().statement;
-  if (problem.short_parts.size() > 1)
-    for (ProblemPart& episode : problem.short_parts) episode.statement.set({"from", episode.span.begin});
+  if (!problem.short_parts.empty()) problem.statement = Message{problem.short_parts[0].statement}.set({"from", kNever});
 }
 
 void mark_consequences(const Result& result, std::vector<Problem>& problems) {

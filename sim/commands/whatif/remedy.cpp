@@ -234,9 +234,7 @@ class RemedyEvaluator {
     remedy.remaining = after->remaining;
     remedy.expectation_baseline = expectation_value(before_, symptom_);
     remedy.expectation_value = expectation_value(after->result, symptom_);
-    // Any change of a run moves a count a little.
-    remedy.partly_reduced =
-        remedy.remaining < baseline_ - baseline_ / (severity_of(symptom_.kind) == SymptomSeverity::delay ? 5 : 2);
+    remedy.partly_reduced = is_clearly_less(baseline_, remedy.remaining);
     const MeasuredCosts costs = measured_costs(before_, after->result, symptom_);
     remedy.costs = costs.statements;
     // A throttled follower returns to the ISR later, which no figure of the table shows.
@@ -257,6 +255,11 @@ class RemedyEvaluator {
     if (remedy.avoids_fault) remedy.outcome = Remedy::Outcome::inconclusive;
     if (gone || remedy.partly_reduced) judge_by_consumers(remedy, after->result, gone);
     return remedy;
+  }
+
+  // Any change of a run moves a count a little.
+  bool is_clearly_less(std::int64_t before, std::int64_t after) const {
+    return after < before - before / (severity_of(symptom_.kind) == SymptomSeverity::delay ? 5 : 2);
   }
 
   // The row of the table that shows that the symptom has grown, or else the value that the reruns compare.
@@ -443,9 +446,13 @@ class RemedyEvaluator {
     return affected;
   }
 
-  // Repeats each change that helped with extra seeds that also show the symptom. Returns false after an interrupt.
+  // Repeats each change that helped, wholly or in part, with extra seeds that also show the symptom. Returns false
+  // after an interrupt.
   bool confirm(std::vector<Remedy>& remedies, AffectedSeeds& seeds) const {
-    const auto helped = [](const Remedy& remedy) { return remedy.outcome == Remedy::Outcome::prevents; };
+    const auto helped = [&](const Remedy& remedy) {
+      return remedy.outcome == Remedy::Outcome::prevents ||
+             (remedy.outcome == Remedy::Outcome::no_help && remedy.partly_reduced && !symptom_.expectation);
+    };
     const auto fixes = static_cast<std::size_t>(std::count_if(remedies.begin(), remedies.end(), helped));
     if (fixes == 0) return true;
     const bool can_confirm = plan_.extra_seeds > 0 && plan_.affordable(fixes + 1, before_) > fixes;
@@ -468,10 +475,18 @@ class RemedyEvaluator {
       if (!after[i]) continue;
       if (is_gone(before.remaining, *after[i]) && !keeps_a_problem(before.result, after[i]->result))
         ++remedy.seeds_prevented;
+      if (after[i]->unfinished || !is_clearly_less(before.remaining, after[i]->remaining)) continue;
+      ++remedy.seeds_reduced;
+      remedy.most_left = std::max(remedy.most_left, after[i]->remaining);
     }
     // A change that helps with only some seeds may have helped by chance.
     for (Remedy& remedy : remedies) {
       if (!helped(remedy)) continue;
+      if (remedy.outcome == Remedy::Outcome::no_help) {
+        remedy.partly_reduced = 2 * remedy.seeds_reduced >= remedy.seeds_tested;
+        remedy.seeds_prevented = remedy.seeds_reduced = remedy.seeds_tested = 0;
+        continue;
+      }
       remedy.seeds_wanted = can_confirm && tested == seeds->size() ? plan_.extra_seeds : tested;
       if (remedy.seeds_prevented < remedy.seeds_tested || remedy.seeds_tested == 0)
         remedy.outcome = Remedy::Outcome::sometimes;

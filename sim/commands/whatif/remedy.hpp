@@ -48,6 +48,8 @@ struct Remedy {
   bool avoids_fault = false;  // for inconclusive: a fault no longer hits what it hit
   bool only_fetches = false;  // for no_help: the metric improves, but the records are processed no earlier
   std::size_t seeds_prevented = 0, seeds_tested = 0;  // counts of the extra seeds that show the symptom
+  std::size_t seeds_reduced = 0;                      // those in which it is clearly less
+  std::int64_t most_left = 0;                         // of the symptom in these
   std::size_t seeds_wanted = 0;                       // the number of extra seeds that were searched for
   Duration extended_duration{};                       // the duration of the longer run, if one was needed
   bool is_unconfirmed = false;                        // it has helped in focused runs, and no whole run has tested it
@@ -61,7 +63,7 @@ struct Remedy {
   /// A gain that the longest wait does not show, or empty. The message lacks its argument `outcome`.
   Message other_gain{};
 
-  bool helps_by_chance() const { return 2 * seeds_prevented < seeds_tested; }
+  bool helps_by_chance() const { return 2 * seeds_prevented < seeds_tested && seeds_reduced < seeds_tested; }
 };
 
 /// The scenario that what-if runs start from, and the effort to spend on them.

@@ -212,8 +212,11 @@ Answer explain(const Result& result, Symptom symptom) {
 Message measure_of(const Result& result, const Answer& answer) {
   const Symptom& symptom = answer.symptom;
   const Message value = amount_message(symptom.kind, symptom.baseline);
+  // Delivery and processing can be equal in this run, and differ in a rerun.
+  const bool has_other_figure =
+      symptom.metric.starts_with("time_to_processed(") && answer.finding.type() != FindingType::processed_late;
   if (symptom.expectation || symptom.metric.empty() ||
-      value.full_key() == amount_message(symptom.kind, answer.amount).full_key())
+      (!has_other_figure && value.full_key() == amount_message(symptom.kind, answer.amount).full_key()))
     return {};
   std::string label = symptom.metric;
   for (const FigureValue& figure : figure_values(result)) {

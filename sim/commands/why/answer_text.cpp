@@ -49,6 +49,9 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
                  ? effect.set({"seeds", remedy.seeds_tested})
                  : Message{"fix.few-seeds", {{"effect", effect}, {"seeds", remedy.seeds_tested}}};
     case Remedy::Outcome::sometimes:
+      if (!checked && remedy.seeds_tested > 0 && remedy.seeds_reduced == remedy.seeds_tested && remedy.most_left > 0)
+        return {"fix.reduced-seeds",
+                {{"effect", effect}, {"seeds", remedy.seeds_tested}, {"left", amount_message(kind, remedy.most_left)}}};
       return {remedy.seeds_prevented > 0 ? "fix.some-seeds"
               : remedy.seeds_tested > 0  ? "fix.no-other-seed"
               : remedy.seeds_wanted == 0 ? "fix.one-seed"

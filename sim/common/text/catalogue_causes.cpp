@@ -48,8 +48,10 @@ constexpr Template kCauseTemplates[] = {
      "{peer} could not reach the controller and still acted as the leader of {partition}[ ({role})], so {host} kept "
      "using it"},
     {"cause.request-timeout",
-     "{host} waited for {peer}, the former leader, until its request timed out after {time}, at {at}"},
-    {"cause.no-response", "{host} kept waiting for {peer}, the former leader, which was {condition}[ until {to}]"},
+     "{host} waited for {peer}, the former leader of {partition}[ ({role})], until its request timed out after {time}, "
+     "at {at}"},
+    {"cause.no-response",
+     "{host} kept waiting for {peer}, the former leader of {partition}[ ({role})], which was {condition}[ until {to}]"},
 
     {"cause.member",
      "{host} {host?was|were} {condition}, but stayed in the group until [{expiry} ]{at}[ (a new coordinator had "
@@ -78,9 +80,11 @@ constexpr Template kCauseTemplates[] = {
     {"cause.busy", "{host} was processing earlier records[, at {each} each][ {slowed}]"},
 
     {"cause.transaction",
-     "an open transaction of {host}[, which was {condition},] held back {partition}[ ({role})][ until it timed out at "
+     "an open transaction of {host}[, which was {condition},] held back {partition}[ ({role})] from read_committed "
+     "consumers[ until it timed out at "
      "{at} (transaction.timeout.ms = {time})]"},
-    {"cause.limit", "{limit}[, while {host} sent {offered}/s][, while topic {topic} got {offered}/s]"},
+    {"cause.limit",
+     "{limit}[, and {host} tried to send {offered}/s in total][, and topic {topic} got {offered}/s in total]"},
     {"cause.queued",
      "the requests of {host} queued for up to {time}, because a broker serves a connection one request at a time"},
     {"cause.cut", "{host} {host?was|were} isolated from {peer} from {from}[ to {to}]"},

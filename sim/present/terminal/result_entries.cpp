@@ -181,7 +181,7 @@ std::vector<VariantLine> causes_of(const SharedHarm& harms) {
 }
 
 bool has_same_causes(const ResultEntry& a, const ResultEntry& b) {
-  return !a.causes.empty() && a.causes == b.causes && a.statement.variants == b.statement.variants;
+  return a.has_cause && a.causes == b.causes && a.statement.variants == b.statement.variants;
 }
 
 }  // namespace result_entry_rules
@@ -212,10 +212,16 @@ std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, boo
     }
     shown.push_back(harms);
     ResultEntry entry{statement_of(harms), causes_of(harms)};
-    // Harms with the same causes stand together, above those causes.
+    const std::vector<ProblemPart>& parts = harms.front().problem->short_parts;
+    entry.has_cause =
+        !parts.empty() && !(harms.front().episode != nullptr ? *harms.front().episode : parts[0]).reasons.empty();
+    // A harm follows an earlier one that has the same causes.
     auto place = entries.begin();
     while (place != entries.end() && !has_same_causes(*place, entry)) ++place;
-    if (place != entries.end()) place++->causes.clear();
+    if (place != entries.end()) {
+      ++place;
+      entry.causes = {{say("problem.same-cause")}};
+    }
     entries.insert(place, std::move(entry));
   }
   if (!more_clients.empty())

@@ -19,6 +19,7 @@ struct VariantLine {
 struct ResultEntry {
   VariantLine statement;
   std::vector<VariantLine> causes{};
+  bool has_cause = false;  // otherwise `causes` only says so
 };
 
 /// A wait that only follows from another one has no entry. A start-up or a short latency has one only if nothing else

@@ -127,10 +127,25 @@ std::size_t time_digits(const std::vector<TimelineRow>& rows) {
 
 }  // namespace
 
+// An event that matters in one variant can also occur in others, whose names must then not be missing.
+void add_silent_variants(const std::vector<Result>& variants, const TextOptions& options, TimelineRow& row) {
+  std::vector<std::string> names;
+  for (const Result& result : variants) {
+    bool has_event = std::count(row.variants.begin(), row.variants.end(), result.variant) > 0;
+    for (const StoryLine& line : result.story)
+      has_event = has_event || (line.at >= row.first - kSamePrintedTime / 2 &&
+                                line.at <= row.last + kSamePrintedTime / 2 && row_text(line, options) == row.text);
+    if (has_event) names.push_back(result.variant);
+  }
+  row.variants = std::move(names);
+}
+
 std::string story_text(const std::vector<Result>& variants, const TextOptions& options) {
   const Style style{options.coloured};
   std::vector<TimelineRow> rows;
   for (const Result& result : variants) add_timeline_rows(result, options, rows);
+  for (TimelineRow& row : rows)
+    if (!options.whole_story && row.variants.size() < variants.size()) add_silent_variants(variants, options, row);
   std::string text = style(Colour::bold, say("story.title")) + "\n";
   if (rows.empty() && options.lesson && !options.whole_story) return "";
   if (rows.empty()) return text + "  " + say("story.no-events") + "\n";

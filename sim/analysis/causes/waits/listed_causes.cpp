@@ -233,6 +233,7 @@ ListedCause failed_follower(Chain chain) {
     return {};
   const Impairment& fault = *chain.fault;
   const MessageArgument host{"host", index.name(wait->peer)};
+  if (fault.links.empty() && fault.host != wait->peer) return {};  // the follower waits for its leader
   if (!is_host_outage(fault.kind))
     return worded(
         about(index, "cause.slow-follower", wait->partition,
@@ -245,7 +246,6 @@ ListedCause failed_follower(Chain chain) {
                                                       : worded(about(index, "cause.isr-not-changed", wait->partition,
                                                                      {host, {"leader", index.name(wait->host)}}),
                                                                wait->partition);
-  if (fault.kind != ImpairmentKind::partitioned && fault.host != wait->peer) return {};
   const PartitionFact* removal = removal_of(chain, wait->partition, wait->peer, false);
   if (removal != nullptr && removal->stamp.at < fault.begin.at) return {};  // only the leader counts it
   const MessageArgument state{"condition", condition(fault, "cause.from-leader")};
@@ -273,11 +273,12 @@ ListedCause former_leader(Chain chain) {
     if (loss.client == wait->host && loss.broker == wait->peer && loss.request_timeout > Duration{} &&
         loss.stamp.at >= chain.at && loss.stamp.at - loss.request_timeout <= chain.at &&
         loss.stamp.at <= later(chain.until, 1s))
-      return worded({"cause.request-timeout", {host, peer, {"time", loss.request_timeout}, {"at", loss.stamp.at}}});
+      return worded(about(index, "cause.request-timeout", wait->partition,
+                          {host, peer, {"time", loss.request_timeout}, {"at", loss.stamp.at}}));
   // The host of a process that has ended resets the connection at once, unless it has no power.
   if (ends_process(chain.fault->kind) && chain.fault->kind != ImpairmentKind::power_lost) return {};
-  return worded(
-      {"cause.no-response", {host, peer, {"condition", condition(*chain.fault)}, {"to", chain.fault->end.at}}});
+  return worded(about(index, "cause.no-response", wait->partition,
+                      {host, peer, {"condition", condition(*chain.fault)}, {"to", chain.fault->end.at}}));
 }
 
 // --- Members

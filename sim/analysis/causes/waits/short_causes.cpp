@@ -7,6 +7,7 @@
 #include "sim/analysis/causes/waits/listed_causes.hpp"
 #include "sim/analysis/causes/waits/wait_description.hpp"
 #include "sim/record/recorder/activity.hpp"
+#include "sim/run/history/pause_parts.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 
 namespace kafkasim::sim {
@@ -272,6 +273,18 @@ class CauseShares {
     return shares_.emplace_back(Share{cause.kind, cause.step, cause.state, chain.fault != nullptr});
   }
 
+  // A member whose listener is still running looks as if it waited for its heartbeat. The history tells them apart.
+  bool waited_for_heartbeat() {
+    if (has_heartbeat_) return *has_heartbeat_;
+    const GroupHistory* group = analyzer_.index.view.history().group(finding_.client);
+    has_heartbeat_ = true;
+    if (group == nullptr || finding_.type() != FindingType::pause || Duration{finding_.amount} < 1s) return true;
+    for (const PauseSplit& split : pause_splits(*group, analyzer_.facts.end.at, finding_.from, finding_.to))
+      if (split.partition == finding_.partitions.front())
+        has_heartbeat_ = split.parts[static_cast<std::size_t>(PausePart::heartbeat)] >= 100ms;
+    return *has_heartbeat_;
+  }
+
   // The next heartbeat counts only while no member is busy.
   void add_part(const Wait& state, const std::vector<const Classified*>& present, std::size_t number) {
     const auto is_heartbeat = [](const Wait& wait) {
@@ -281,6 +294,7 @@ class CauseShares {
       if (is_heartbeat(state) && other->cause.kind != Kind::none &&
           (other->cause.kind != Kind::rebalance || !is_heartbeat(*other->cause.state)))
         return;
+    if (state.kind == WaitKind::member_heartbeat && !waited_for_heartbeat()) return;
     const Message part = rebalance_part(analyzer_.index, state);
     for (Share& known : parts_)
       if (known.step.clause.absorb(part)) return known.count(number, samples_[number].time);
@@ -334,6 +348,7 @@ class CauseShares {
   std::map<std::pair<WaitChain, std::size_t>, Classified> known_;  // by chain and phase
   std::vector<Share> shares_, parts_;
   Duration total_{};
+  std::optional<bool> has_heartbeat_;
 };
 
 // A pause begins because a member has missed its poll(). Its samples show only the rebalance that follows.
