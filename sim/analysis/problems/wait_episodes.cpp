@@ -16,10 +16,16 @@ std::vector<std::string> subject_of(const Message& cause) {
   return subject == nullptr ? std::vector<std::string>{} : subject->names;
 }
 
+// The fault that a sentence states as a clause, or else the sentence.
+const Message& fault_in(const Message& cause) {
+  return cause.find("fault") != nullptr ? cause.find("fault")->messages.front() : cause;
+}
+
 // One fault stops many partitions in the same way, so the partition and the numbers do not count.
 bool has_cause(const std::vector<Message>& causes, const Message& cause) {
   for (const Message& known : causes)
-    if (known.has_template_of(cause) && subject_of(known) == subject_of(cause)) return true;
+    if ((known.has_template_of(cause) && subject_of(known) == subject_of(cause)) || fault_in(known) == fault_in(cause))
+      return true;
   return false;
 }
 
@@ -40,10 +46,11 @@ bool repeats(const Finding& finding, const Finding& other) {
   return own.has_template_of(known) && (has_faults_of(other, finding) || subject_of(own) == subject_of(known));
 }
 
-// A shorter wait belongs to an episode if it has the same faults at the same time, or repeats it. A partition that
-// stops for a second time is not at the same time as its first wait.
+// A shorter wait belongs to an episode if it has the same faults, or repeats it. A much shorter one with these faults
+// must also be at the same time, and not be the second stop of its partition.
 bool belongs_to(const Finding& finding, const ProblemPart& episode, const std::vector<Finding>& findings) {
   const Finding& longest = findings[episode.findings.front()];
+  if (!finding.entries.empty() && has_faults_of(longest, finding) && 8 * finding.amount >= longest.amount) return true;
   if (!is_during(finding, episode)) return repeats(finding, longest);
   for (const std::size_t index : episode.findings)
     if (const Finding& other = findings[index]; other.type() == FindingType::write_outage &&
@@ -86,7 +93,7 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
     bool is_told = false;
     for (Message& known : episode.reasons)
       is_told = is_told || (subject_of(known) == subject_of(cause) && known.absorb(cause));
-    const bool is_new = !has_cause(episode.reasons, cause) || (has_new_partition && cause.find("partition") != nullptr);
+    const bool is_new = !has_cause(episode.reasons, cause) || (is_repeat && cause.find("partition") != nullptr);
     if (!is_told && is_new && episode.reasons.size() == 1 && (!is_repeat || has_new_partition))
       episode.reasons.push_back(cause);
   }
@@ -103,7 +110,8 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   if (longest.to >= kStart + result.simulated) statement.set({"note", Message{"problem.until-the-end"}});
   // The times tell several episodes apart.
   if (has_repeats || (!begins_together && problem.short_parts.size() > 1))
-    statement.set({"note", Message{"problem.period", {{"from", period.begin}, {"to", period.end}}}});
+    statement.set({"note", Message{has_repeats ? "problem.repeated" : "problem.period",
+                                   {{"from", period.begin}, {"to", period.end}}}});
   else if (problem.short_parts.size() > 1)
     statement.set({"from", episode.span.begin});
 }

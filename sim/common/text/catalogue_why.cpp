@@ -123,7 +123,7 @@ std::span<const Template> why_templates() {
        "before left seeds"},
       {"fix.few-seeds", "{effect}, also with {seeds} other {seeds?seed|seeds}"},
       {"fix.some-seeds", "{effect}, also with {saved} of {seeds} other seeds"},
-      {"fix.reduced-seeds", "{effect}, and to at most {left} with {seeds} other {seeds?seed|seeds}"},
+      {"fix.reduced-seeds", "{effect}, and at most {left} with {seeds} other {seeds?seed|seeds}"},
       {"fix.no-other-seed",
        "{effect}, with this seed only; it does not help enough with the {seeds} other {seeds?seed|seeds} tested",
        "effect seeds"},

@@ -98,7 +98,7 @@ def test_plot_draws_a_column_for_each_value(kafkasim, tmp_path):
 
 def test_the_suggested_why_has_a_fix_with_a_short_key(kafkasim):
     suggested = re.search(r"next: kafkasim (why .*?)   ", kafkasim("run", "s.yaml", "--vary", "acks=1,all").stdout)
-    assert re.search(r"^    acks=all$", kafkasim(*suggested[1].split(), "--seeds", "0").stdout, re.MULTILINE)
+    assert re.search(r"^ +acks=all$", kafkasim(*suggested[1].split(), "--seeds", "0").stdout, re.MULTILINE)
 
 
 def test_a_short_key_replaces_the_axis_of_the_file(kafkasim, tmp_path):

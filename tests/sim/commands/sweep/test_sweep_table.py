@@ -177,9 +177,14 @@ def test_markdown_has_the_printed_cells(command: str) -> None:
     text = kafkasim(f"{command} --table t.md").stdout
     rows = markdown_rows(Path("t.md").read_text())
     assert len(rows) > 3
+    is_short = "--seeds" not in command  # the summary of one run has fewer rows than the file
+    matched = 0
     for _, label, *cells in rows[1:]:
         printed = [cell for cell in printed_cells(text, label) if not cell.startswith("(")]
-        assert printed == cells[:len(printed)] != []
+        assert printed == cells[:len(printed)]
+        assert printed or is_short
+        matched += bool(printed)
+    assert matched >= 3
     assert Path("t.md").read_text().startswith(kafkasim(f"{command} --table md").stdout)
 
 
