@@ -30,6 +30,11 @@ LOSS = STEADY + """timeline:
   - { at: 2s, crash: broker 1, for: 15s }
   - { at: 5s, freeze: g/1, for: 1s }
 """
+# The timeline may omit what follows the traffic, so the election and the rebalance must precede its end.
+LONG_TRAFFIC = STEADY.replace("duration: 6s", "duration: 30s") + """timeline:
+  - { at: 2s, crash: broker 1, for: 15s }
+  - { at: 22s, restart: g/1 }
+"""
 # Each cut alone causes the loss, so a finding may name either.
 TWO_CAUSES = LOSS + "  - { at: 1s, cut: broker 2, from: broker 1, for: 2s }\n"
 # With this setting, a leader withholds records from its followers before it crashes.
@@ -129,8 +134,8 @@ FAULTS = [
     Fault("s.yaml brief", f"{EXPLAIN} --corrupt three-clauses"),
     Fault("s.yaml story", f"{EXPLAIN} --corrupt problem-only-in-story"),
     Fault("s.yaml why", f"{EXPLAIN} --corrupt story-without-findings"),
-    Fault("s.yaml timeline", f"{EXPLAIN} --corrupt hidden-elections"),
-    Fault("s.yaml timeline", f"{EXPLAIN} --corrupt hidden-rebalances"),
+    Fault("s.yaml timeline", f"{EXPLAIN} --corrupt hidden-elections", LONG_TRAFFIC),
+    Fault("s.yaml timeline", f"{EXPLAIN} --corrupt hidden-rebalances", LONG_TRAFFIC),
     Fault("s.yaml blame", f"{EXPLAIN} --corrupt blames-last-entry"),
     Fault("s.yaml harmless", f"{EXPLAIN} --corrupt blames-harmless-fault"),
     Fault("s.yaml harmless", f"{EXPLAIN} --corrupt harmless-fault-adds"),

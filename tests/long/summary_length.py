@@ -37,7 +37,8 @@ def summary_length(scenario: str) -> int:
 
 
 def median_length() -> float:
-    cases = re.split(r"^=== .*\n", (ROOT / "tests/sim/analysis/causes/causes.txt").read_text(), flags=re.MULTILINE)[1::5]
+    text = (ROOT / "tests/sim/analysis/causes/causes.txt").read_text()
+    cases = re.split(r"^=== .*\n", text, flags=re.MULTILINE)[1::5]
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder) / "s.yaml"
         lengths = []

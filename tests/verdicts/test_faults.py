@@ -23,7 +23,8 @@ def with_set(word):
     return next(change for change in answer["changes"] if word in change["set"])
 def add_fix(setting):
     show = "show=" + json.dumps([answer["metric"]])
-    result = json.loads(subprocess.check_output(["kafkasim", "run", command[2], "--json", "--set", setting, "--set", show]))
+    rerun = ["kafkasim", "run", command[2], "--json", "--set", setting, "--set", show]
+    result = json.loads(subprocess.check_output(rerun))
     left = result["shown_values"][answer["metric"]]["value"]
     answer["changes"].append(dict(set=setting, outcome="saves", left=left, further_seeds=0, saved=0))
 {fault}

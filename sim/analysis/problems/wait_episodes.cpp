@@ -100,6 +100,11 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   Message& statement = episode.statement = problem.statement;
   if (problem.figure != Figure::outage && problem.figure != Figure::pause && problem.figure != Figure::delivery_gap)
     return;
+  // The finding of a rebalance has only its longest pauses.
+  if (const GroupFigures* group = find_figures(result.groups, problem.client);
+      group != nullptr && has_repeats && problem.figure == Figure::pause)
+    for (const ListedPause& pause : group->pauses)
+      if (shared_time(pause.span, period) >= 1s) partitions.insert(pause.partition);
   // The figure can also be an outage of the whole producer that no single partition has.
   if (longest.amount < episode.amount - episode.amount / 100) partitions.clear();
   statement.set({"time", Duration{episode.amount}});

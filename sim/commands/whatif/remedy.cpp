@@ -475,8 +475,9 @@ class RemedyEvaluator {
       if (!after[i]) continue;
       if (is_gone(before.remaining, *after[i]) && !keeps_a_problem(before.result, after[i]->result))
         ++remedy.seeds_prevented;
-      if (after[i]->unfinished || !is_clearly_less(before.remaining, after[i]->remaining)) continue;
-      ++remedy.seeds_reduced;
+      if (after[i]->unfinished || after[i]->remaining >= before.remaining) continue;
+      ++remedy.seeds_lower;
+      remedy.seeds_reduced += is_clearly_less(before.remaining, after[i]->remaining) ? 1U : 0U;
       remedy.most_left = std::max(remedy.most_left, after[i]->remaining);
     }
     // A change that helps with only some seeds may have helped by chance.
@@ -484,7 +485,7 @@ class RemedyEvaluator {
       if (!helped(remedy)) continue;
       if (remedy.outcome == Remedy::Outcome::no_help) {
         remedy.partly_reduced = 2 * remedy.seeds_reduced >= remedy.seeds_tested;
-        remedy.seeds_prevented = remedy.seeds_reduced = remedy.seeds_tested = 0;
+        remedy.seeds_prevented = remedy.seeds_lower = remedy.seeds_reduced = remedy.seeds_tested = 0;
         continue;
       }
       remedy.seeds_wanted = can_confirm && tested == seeds->size() ? plan_.extra_seeds : tested;

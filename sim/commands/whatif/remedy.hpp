@@ -48,8 +48,8 @@ struct Remedy {
   bool avoids_fault = false;  // for inconclusive: a fault no longer hits what it hit
   bool only_fetches = false;  // for no_help: the metric improves, but the records are processed no earlier
   std::size_t seeds_prevented = 0, seeds_tested = 0;  // counts of the extra seeds that show the symptom
-  std::size_t seeds_reduced = 0;                      // those in which it is clearly less
-  std::int64_t most_left = 0;                         // of the symptom in these
+  std::size_t seeds_lower = 0, seeds_reduced = 0;     // those in which it is less, and clearly less
+  std::int64_t most_left = 0;                         // of the symptom in the former
   std::size_t seeds_wanted = 0;                       // the number of extra seeds that were searched for
   Duration extended_duration{};                       // the duration of the longer run, if one was needed
   bool is_unconfirmed = false;                        // it has helped in focused runs, and no whole run has tested it

@@ -227,7 +227,11 @@ Message measure_of(const Result& result, const Answer& answer) {
                                                        : symptom.metric == figure_call(row.figure, figure.client);
     if (fits && figure.client == symptom.client && figure.amount == symptom.baseline) label = row.label;
   }
-  return {"why.measure", {{"label", label}, {"value", value}}};
+  const std::size_t window = label == symptom.metric ? std::string::npos : symptom.metric.find(" after ");
+  return {"why.measure",
+          {{"label", label},
+           {"window", window == std::string::npos ? "" : symptom.metric.substr(window + 1)},
+           {"value", value}}};
 }
 
 std::vector<Problem> other_problems(const Result& result, const Symptom& symptom) {

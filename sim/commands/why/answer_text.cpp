@@ -49,7 +49,7 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
                  ? effect.set({"seeds", remedy.seeds_tested})
                  : Message{"fix.few-seeds", {{"effect", effect}, {"seeds", remedy.seeds_tested}}};
     case Remedy::Outcome::sometimes:
-      if (!checked && remedy.seeds_tested > 0 && remedy.seeds_reduced == remedy.seeds_tested && remedy.most_left > 0)
+      if (!checked && remedy.seeds_tested > 0 && remedy.seeds_lower == remedy.seeds_tested && remedy.most_left > 0)
         return {"fix.reduced-seeds",
                 {{"effect", effect}, {"seeds", remedy.seeds_tested}, {"left", amount_message(kind, remedy.most_left)}}};
       return {remedy.seeds_prevented > 0 ? "fix.some-seeds"
@@ -256,7 +256,7 @@ std::string AnswerText::change(const Remedy& remedy) {
   }
   ++shown_;
   gains_ += is_gain ? 1 : 0;
-  fixes_ += is_fix && !remedy.helps_by_chance() ? 1 : 0;
+  fixes_ += is_fix && std::max(remedy.seeds_prevented, remedy.seeds_reduced) == remedy.seeds_tested ? 1 : 0;
   std::string text = heading() + "  " + shortest_set(answer_.tree, remedy.change.set);
   if (!remedy.change.prerequisite.empty()) {
     const std::string second = shortest_set(answer_.tree, remedy.change.prerequisite);

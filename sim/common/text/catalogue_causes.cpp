@@ -6,7 +6,7 @@ namespace {
 
 constexpr Template kCauseTemplates[] = {
     {"cause.down", "down"},
-    {"cause.without-power", "without power"},
+    {"cause.without-power", "down after a power loss"},
     {"cause.frozen", "frozen"},
     {"cause.restarting", "down and then restarting"},
     {"cause.isolated", "isolated[ from {peer}]"},
@@ -66,7 +66,7 @@ constexpr Template kCauseTemplates[] = {
     {"cause.long-record", "{host} needed {time} for one record, more than max.poll.interval.ms = {limit}"},
     {"cause.long-poll",
      "{host} needed more than max.poll.interval.ms = {limit} for the records of one poll()[, at {each} each]"},
-    {"cause.rebalance", "the rebalance waited about {parts}"},
+    {"cause.rebalance", "the {count?rebalance|rebalances} waited about {parts}", "parts | count"},
     {"cause.part", "{time} for {what}"},
     {"cause.part.heartbeat", "the next heartbeat (every {interval})"},
     {"cause.part.initial-delay", "more members (group.initial.rebalance.delay.ms)"},

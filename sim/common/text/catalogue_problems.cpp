@@ -32,7 +32,7 @@ constexpr Template kProblemTemplates[] = {
      "client count stored"},
     {"problem.failed", "{client} has {count} failed {count?send|sends}[ ({exceptions})][{fatal}]",
      "client count exceptions fatal"},
-    {"problem.failed_in_log", "{client} gets an error for {count:record} that {count?is|are} in the log",
+    {"problem.failed_in_log", "{client} gets an error for {count:send} whose {count?record is|records are} in the log",
      "client count"},
     {"problem.duplicated", "{client} writes {count:duplicate} to the log", "client count"},
     {"problem.reordered", "{client} writes {count:record} out of order", "client count"},

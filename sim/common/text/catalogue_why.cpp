@@ -33,7 +33,7 @@ std::span<const Template> why_templates() {
        "{count?it|them}"},
       {"why.at-risk.acks-1", "with acks=1, the leader acknowledges a record before a follower has fetched it"},
       {"why.at-risk.alone", "the leader was alone in the ISR, so acks=all waited for no follower"},
-      {"why.measure", "The reruns measure '{label}', which is {value} in this run."},
+      {"why.measure", "The reruns measure '{label}'[ {window}], which is {value} in this run."},
       {"why.unknown-beyond", "the cause beyond these facts is unknown"},
       {"why.less-than-expected", "the expectation requires a problem that did not occur in this run"},
       {"why.share", "This cause accounts for {share} of {all}."},

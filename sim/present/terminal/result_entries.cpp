@@ -73,11 +73,13 @@ VariantLine statement_of(const SharedHarm& harms) {
     return is_time(harm.problem->kind) ? short_duration(Duration{harm.amount()}) : grouped(harm.amount());
   };
   Message statement = worst.statement();
+  bool has_same_subject = true;
+  for (const Harm& harm : harms) has_same_subject = has_same_subject && subject_key(harm) == subject_key(worst);
   // A wait of several partitions has "up to" before its time.
-  bool is_range = (worst.problem->figure == Figure::outage || worst.problem->figure == Figure::pause) &&
-                  statement.find("most") == nullptr && amount_of(worst) != amount_of(least) &&
-                  2 * worst.amount() <= 3 * least.amount();
-  for (const Harm& harm : harms) is_range = is_range && subject_key(harm) == subject_key(worst);
+  const bool is_range = has_same_subject &&
+                        (worst.problem->figure == Figure::outage || worst.problem->figure == Figure::pause) &&
+                        statement.find("most") == nullptr && amount_of(worst) != amount_of(least) &&
+                        2 * worst.amount() <= 3 * least.amount();
   if (is_range)
     statement.set({"time", Message{"problem.range", {{"least", amount_of(least)}, {"most", amount_of(worst)}}}});
   VariantLine line;
@@ -87,6 +89,9 @@ VariantLine statement_of(const SharedHarm& harms) {
       line.variants.push_back(harm.result->variant);
     else
       others.push_back({"problem.in-variant", {{"value", amount_of(harm)}, {"variant", harm.result->variant}}});
+  // The other variants can have their waits in other partitions and at other times.
+  if (!others.empty() && statement.find("partitions") != nullptr && worst.episode != nullptr && !has_same_subject)
+    statement.set({"partitions", Message{"problem.a-partition"}}).set({"count", 1}).set({"note", Message{}});
   if (!others.empty()) statement = {"problem.with-others", {{"statement", statement}, {"others", others}}};
   if (worst.problem->of_start_up && worst.problem->kind != SymptomKind::passed)
     statement = {"summary.during-start-up", {{"what", statement}}};

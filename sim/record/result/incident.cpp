@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/record/result/result.hpp"
-
 namespace kafkasim::sim {
 
 Figure figure_of(WaitMeasure measure) {
@@ -16,11 +14,6 @@ Duration Incident::longest_wait() const {
   Duration longest{};
   for (const IncidentFigure& figure : figures) longest = std::max(longest, figure.time);
   return longest;
-}
-
-bool has_incident(const Result& result) {
-  return std::any_of(result.incidents.begin(), result.incidents.end(),
-                     [](const Incident& incident) { return !incident.of_start_up; });
 }
 
 Duration shared_time(Span a, Span b) { return std::min(a.end, b.end) - std::max(a.begin, b.begin); }

@@ -72,9 +72,6 @@ struct Incident {
   Duration longest_wait() const;
 };
 
-/// Whether the run has an incident other than a start-up.
-bool has_incident(const Result& result);
-
 /// The time that both spans cover. It is negative if they are apart.
 Duration shared_time(Span a, Span b);
 

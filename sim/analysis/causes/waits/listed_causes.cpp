@@ -233,7 +233,8 @@ ListedCause failed_follower(Chain chain) {
     return {};
   const Impairment& fault = *chain.fault;
   const MessageArgument host{"host", index.name(wait->peer)};
-  if (fault.links.empty() && fault.host != wait->peer) return {};  // the follower waits for its leader
+  // A fault of the leader or its link is not the follower's.
+  if (fault.kind != ImpairmentKind::partitioned && fault.host != wait->peer) return {};
   if (!is_host_outage(fault.kind))
     return worded(
         about(index, "cause.slow-follower", wait->partition,

@@ -339,7 +339,12 @@ class CauseShares {
     for (const Share& part : parts_)
       if (const Duration unit = part.time < 1s ? Duration{10ms} : Duration{100ms}; 10 * part.time >= total_)
         parts.push_back({"cause.part", {{"time", (part.time + unit / 2) / unit * unit}, {"what", part.step.clause}}});
-    return parts.empty() ? FindingStep{} : FindingStep{"cause.rebalance", {{"parts", parts}}};
+    if (parts.empty()) return {};
+    std::int64_t rebalances = 0;
+    if (const GroupHistory* group = index.view.history().group(finding_.client))
+      for (const Rebalance& rebalance : group->rebalances)
+        rebalances += rebalance.begin < finding_.to && rebalance.end > finding_.from ? 1 : 0;
+    return {"cause.rebalance", {{"parts", parts}, {"count", std::clamp<std::int64_t>(rebalances, 1, 2)}}};
   }
 
   const Analyzer& analyzer_;

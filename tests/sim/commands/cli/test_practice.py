@@ -322,14 +322,13 @@ def test_the_open_questions_of_an_interview_are_essential_and_name_no_error(seed
 
 
 @pytest.mark.parametrize("rows", [24, 40])
-def test_the_last_screen_of_a_lesson_has_its_question_its_answer_and_its_harms(rows: int) -> None:
+def test_the_last_screen_of_a_lesson_has_its_answer_and_its_harms(rows: int) -> None:
     command = "run acks-and-a-leader-crash"
     session = Session(command, rows)
     session.end()
     lines = session.last.split("\n")
     screen = "\n".join(lines[-rows:])
-    question = (ROOT / "scenarios/durability/acks-and-a-leader-crash.yaml").read_text().split("\n")[0][2:]
-    assert all(text in screen for text in (question, "Answer: ", "then lost", "out of order", "write outage"))
+    assert all(text in screen for text in ("Answer: ", "then lost", "out of order", "write outage"))
     table = subprocess.check_output([PROGRAM, *command.split()], text=True).split("\nMeasurements")[1]
     for row in table.split("\n")[1:-2]:
         assert " ".join(row[14:].split()) in " ".join(session.last.split())
