@@ -60,7 +60,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"role",
      "cause.leader cause.leader-kept cause.follower cause.follower-kept cause.isr-not-changed cause.slow-follower "
      "cause.min-isr cause.only-replica cause.no-leader cause.new-session cause.new-session.zookeeper "
-     "cause.unaware-leader cause.transaction"},
+     "cause.unaware-leader cause.request-timeout cause.no-response cause.transaction"},
     {"min_isr got_error", "cause.min-isr"},
     {"seen:stale_leader", "cause.no-response cause.unaware-leader"},
     {"seen:transaction stated_condition:host", "cause.transaction"},
