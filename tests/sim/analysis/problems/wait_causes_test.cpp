@@ -54,7 +54,7 @@ const Case kCases[] = {
     {"the leader freezes briefly", "timeline: [{ at: 5s, freeze: broker 1, for: 3s }]", Figure::outage,
      "cause.leader-kept 1 t-0"},
     {"the leader loses power, so a request times out", "timeline: [{ at: 5s, power_loss: broker 1 }]", Figure::outage,
-     "cause.request-timeout p; cause.leader 1 t-0"},
+     "cause.request-timeout p t-0; cause.leader 1 t-0"},
     {"a follower crashes", "timeline: [{ at: 5s, crash: broker 3 }]", Figure::outage, "cause.follower 3 t-0"},
     {"two faults follow each other",
      "timeline: [{ at: 5s, freeze: [broker 2, broker 3], for: 3s }, { at: 7s, crash: broker 1 }]", Figure::outage,
