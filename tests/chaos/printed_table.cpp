@@ -78,6 +78,7 @@ struct PrintedSummary {
     std::vector<std::string> fields = printed_parts(line, "  ");
     if (line[0] != ' ') return;
     if (line[2] != ' ') fields.erase(fields.begin());  // the name of a section, or a line below the table
+    if (label_.empty() && fields.size() == 1 && fields[0].starts_with('(')) return;  // the rest of the previous cell
     if (!fields.empty()) label_ += (label_.empty() ? "" : " ") + fields[0];
     if (fields.size() < 2) return;
     const std::size_t open = label_.ends_with(')') ? label_.rfind(" (") : std::string::npos;

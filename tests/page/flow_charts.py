@@ -159,7 +159,7 @@ def check_flow_charts(browser: Browser, program: str, folder: pathlib.Path) -> l
     for check, text in CASES.items():
         file = folder / f"{check.__name__}.yaml"
         file.write_text(f"name: {file.stem}\n{text}")
-        commands[check] = ["run", str(file), "--report"]
+        commands[check] = ["run", str(file), "--metrics", "all", "--report"]
     errors = []
     browser.size(1280)
     for check, command in commands.items():

@@ -33,11 +33,11 @@ SKIPPED = 77
 FLAGSHIP = "acks-and-a-leader-crash"
 # By lesson: a selector, and a pattern that the element's text must match when the report opens.
 EXPECTED_TEXTS = {
-    FLAGSHIP: ("#problems", r"acks-0.*4,048 acknowledged records .*are lost"),
+    FLAGSHIP: ("#problems", r"acks-0.*loses 4,048 acknowledged records"),
     "T04-dead-producer-blocks-readers": ("#verdict", r"last stable offset stalled"),
     "frozen-producer-and-its-readers": ("#verdict", r"last stable offset stalled"),
     "close-commits-a-batch-nobody-processed": ("#problems", r"closed .*never processes .*12,000 records"),
-    "a-member-crashes": ("#problems", r"pause .*billing .*45\ss.*660 redeliveries"),
+    "a-member-crashes": ("#problems", r"billing pause .*45\ss.*660 redeliveries"),
     "where-a-group-resumes-after-a-failover": ("#name", r"second cluster"),
     "exactly-once-and-an-email": (".screen-diagram", r"biller/1"),
 }

@@ -133,9 +133,9 @@ std::int32_t group_in(In in) {
 
 std::vector<std::size_t> groups_in(In in) {
   if (const std::int32_t own = group_in(in); own >= 0) return {static_cast<std::size_t>(own)};
-  std::vector<std::size_t> all;
-  while (all.size() < in.run.facts.groups.size()) all.push_back(all.size());
-  return all;
+  std::vector<std::size_t> groups;
+  while (groups.size() < in.run.facts.groups.size()) groups.push_back(groups.size());
+  return groups;
 }
 
 Inflow inflow_of(In in, HostIndex member) {

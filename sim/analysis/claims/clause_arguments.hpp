@@ -46,7 +46,7 @@ bool selected(In in, std::initializer_list<Case> cases);
 
 /// The partition that the clause names, or else those of the finding.
 std::vector<TopicPartition> partitions_in(In in);
-/// The same, but empty if the clause can be about any partition.
+/// Returns partitions_in(), or an empty list if the clause can be about any partition.
 std::vector<TopicPartition> partition_scope(In in);
 bool is_in_scope(const std::vector<TopicPartition>& scope, TopicPartition tp);
 

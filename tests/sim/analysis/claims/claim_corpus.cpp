@@ -121,12 +121,12 @@ Run revoked_partition() {
   return {"a partition is revoked", script.client.finish()};
 }
 
-void add_real_applications(std::vector<Run>& all) {
+void add_real_applications(std::vector<Run>& corpus) {
   for (const RealGroup& row : kRealGroups) {
     if (!is_selected(row.name)) continue;
     ReaderScript reader{std::string{wire::kNoDelay} + row.timeline, "worker"};
     row.act(reader);
-    all.push_back({row.name, reader.client.finish()});
+    corpus.push_back({row.name, reader.client.finish()});
   }
   for (const char* fault : kRealProducers)
     for (const bool retries : {false, true}) {
@@ -137,22 +137,22 @@ void add_real_applications(std::vector<Run>& all) {
       script.client.wait(1s);
       script.produce(testing::batch_of({"c"}));
       if (retries) script.produce(testing::batch_of({"b"}));
-      all.push_back({fault, script.client.finish()});
+      corpus.push_back({fault, script.client.finish()});
     }
-  all.push_back(revoked_partition());
+  corpus.push_back(revoked_partition());
   wire::Script script;
   for (const char* value : {"a", "b"})
     script.produce(testing::batch_of({value}, {.producer_id = 7, .producer_epoch = 0, .base_sequence = 0}));
-  all.push_back({"two batches have the same sequence numbers", script.client.finish()});
+  corpus.push_back({"two batches have the same sequence numbers", script.client.finish()});
 }
 
 }  // namespace
 
 std::vector<Run> runs() {
-  std::vector<Run> all;
+  std::vector<Run> corpus;
   for (const char* file : {"causes/causes.txt", "claims/sentences.txt"})
     for (const test::Case& row : test::read_cases(test::source_path("tests/sim/analysis/") + file))
-      if (is_selected(row.input)) all.push_back({row.input, testing::load_text(row.input).at(0)});
+      if (is_selected(row.input)) corpus.push_back({row.input, testing::load_text(row.input).at(0)});
   std::istringstream lines{test::read_text(test::source_path("tests/sim/analysis/claims/sentences.list"))};
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with('#') || !is_selected(line)) continue;
@@ -160,10 +160,10 @@ std::vector<Run> runs() {
     std::istringstream{line} >> file >> variant;
     for (const Scenario& scenario : load_scenario_file(test::source_path(file), {}).scenarios)
       if (variant.empty() || scenario.variant == variant)
-        all.push_back({file + " " + scenario.variant, std::make_shared<Scenario>(scenario)});
+        corpus.push_back({file + " " + scenario.variant, std::make_shared<Scenario>(scenario)});
   }
-  add_real_applications(all);
-  return all;
+  add_real_applications(corpus);
+  return corpus;
 }
 
 }  // namespace kafkasim::sim::claim_corpus

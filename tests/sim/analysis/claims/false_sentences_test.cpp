@@ -203,14 +203,14 @@ Tallies plant_in(const std::shared_ptr<const Scenario>& scenario) {
 Tallies plant_in_corpus() {
   const std::vector<claim_corpus::Run> runs = claim_corpus::runs();
   std::vector<Tallies> by_run(runs.size());
-  Tallies all;
+  Tallies totals;
   OrderedWork pieces;
   pieces.work = [&](std::size_t i) { by_run[i] = plant_in(runs[i].scenario); };
   pieces.done = [&](std::size_t i) {
     const Tallies own = std::exchange(by_run[i], {});
-    if (!own.false_rejections.empty()) all.false_rejections += "in " + runs[i].name + "\n" + own.false_rejections;
+    if (!own.false_rejections.empty()) totals.false_rejections += "in " + runs[i].name + "\n" + own.false_rejections;
     for (const auto& [id, tally] : own.by_template) {
-      Tally& sum = all.by_template[id];
+      Tally& sum = totals.by_template[id];
       sum.accepted.insert(tally.accepted.begin(), tally.accepted.end());
       sum.rejected_elsewhere.insert(tally.rejected_elsewhere.begin(), tally.rejected_elsewhere.end());
       sum.arguments.insert(tally.arguments.begin(), tally.arguments.end());
@@ -219,7 +219,7 @@ Tallies plant_in_corpus() {
     return true;
   };
   run_ordered(runs.size(), all_cores(), pieces);
-  return all;
+  return totals;
 }
 
 bool is_rejected_in_similar_run(const Tally& tally) {
