@@ -156,7 +156,7 @@ std::optional<std::int64_t> value_in(const Config& config, const KafkaSetting& s
 }
 
 bool is_client_setting(In in, const KafkaSetting& setting, std::int64_t stated) {
-  for (HostIndex host = 0; host < in.run.facts.hosts.size(); ++host) {
+  for (HostIndex host = 0; host < static_cast<HostIndex>(in.run.facts.hosts.size()); ++host) {
     const HostFact& client = in.run.facts.hosts[host];
     if (in.clause.find("host") != nullptr ? !states_host(in, "host", host) : !concerns(in, host)) continue;
     if (client.kind == HostFact::Kind::producer) {

@@ -29,8 +29,8 @@ bool has_cause(const std::vector<Message>& causes, const Message& cause) {
   return false;
 }
 
-bool has_faults_of(const Finding& finding, const Finding& other) {
-  return std::includes(finding.entries.begin(), finding.entries.end(), other.entries.begin(), other.entries.end());
+bool has_faults_of(const Finding& whole, const Finding& part) {
+  return std::includes(whole.entries.begin(), whole.entries.end(), part.entries.begin(), part.entries.end());
 }
 
 // Whether most of the wait lies in the episode.
