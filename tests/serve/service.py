@@ -197,12 +197,24 @@ def witness(record):
 
 
 def stops_in_batch():
-    """At SIGTERM, it leaves its batch unfinished, and commits all of it."""
-    for records in batches(most=50):
+    """At SIGTERM, it leaves a batch unfinished, and commits all of it.
+
+    After a signal between two batches, it polls one more. The bug therefore occurs whenever the signal arrives.
+    """
+    consumer = Consumer(SERVERS | {"group.id": "g", "auto.offset.reset": "earliest", "enable.auto.commit": False})
+    consumer.subscribe(["orders"])
+    stopping = False
+    while not stopping:
+        records = [record for record in consumer.consume(50, 0.05) if not record.error()]
+        stopping = bool(stop)
         for record in records:
-            if not stop:
-                time.sleep(0.01)
+            time.sleep(0 if stopping else 0.01)
+            if not (stopping := bool(stop)):
                 witness(record)
+        if records:
+            with contextlib.suppress(KafkaException):
+                consumer.commit(asynchronous=False)
+    consumer.close()
 
 
 def drops_batch():
