@@ -4,12 +4,11 @@
 # keywords: broker failure, leader election, in-sync replicas, producer acknowledgement, fire and forget
 name: A leader crash loses acknowledged records with acks=0 and acks=1, not with acks=all
 about: |
-  acks=0 waits for no response, acks=1 for the leader, and acks=all for all in-sync replicas. The followers stall for
-  the last 2 s of the leader, so acks=0 and acks=1 lose about 4,000 records. acks=all has not acknowledged those, so the
-  producer retries them and loses nothing. It costs under 1 ms more than acks=1 before the fault, and 2 s more of write
-  outage. acks=1 has no idempotence, so a retried batch can be written after a later one (44 records with seed 1). The
-  records of the outage arrive together, which causes the lag and the longest time until processing. The committed lag
-  is higher, because the group commits only every 5 s.
+  acks=0 waits for no response, acks=1 for the leader, and acks=all for all in-sync replicas. acks=all never
+  acknowledged the records that the frozen followers lacked, so the producer retries them and loses none. That costs
+  under 1 ms before the fault, and 2 s more of write outage. acks=1 turns idempotence off, so a retry can reorder
+  records. The records of the outage arrive together, which causes the lag and the longest time until processing. The
+  committed lag is higher, because the group commits only every 5 s.
 start: warm
 duration: 30s
 topics:

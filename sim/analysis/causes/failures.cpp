@@ -36,6 +36,8 @@ class FailureAnalysis {
       const bool is_permanent = of_rejection == Cause::min_isr_not_met && analyzer_.facts.impairments.empty();
       if (explanation_.cause == Cause::unknown || is_permanent || of_rejection == Cause::too_large_after_recompression)
         explanation_.cause = of_rejection;
+      else
+        explanation_.lesser_causes.push_back(of_rejection);
       if (explanation_.cause == Cause::record_too_large && failure_.source == FailureSource::retried)
         explanation_.cause = Cause::batch_too_large;
       cite_broker_error();

@@ -26,9 +26,11 @@ bool has_stated_condition(In in) {
 
 bool got_error(In in) {
   if (in.clause.find("effect") == nullptr) return true;
-  for (const auto& [host, history] : in.run.view.history().producers())
-    for (const auto& [error, count] : history.errors)
-      if (concerns(in, host) && states(inner_clause(in, "effect"), "error", error)) return true;
+  const PredicateInput effect = inner_clause(in, "effect");
+  for (const FailureFact& failure : in.run.facts.failures)
+    if (concerns(in, failure.host) && states(effect, "error", std::string{name(failure.broker_error)}) &&
+        states(effect, "at", failure.stamp.at))
+      return true;
   return false;
 }
 

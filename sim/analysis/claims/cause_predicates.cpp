@@ -107,7 +107,8 @@ bool lost_role(In in) {
   const bool expires = in.clause.find("expiry") != nullptr || in.clause.find("restart") != nullptr;
   for (const PartitionFact& fact : changes(in))
     if (is_time(in, "at", fact.stamp.at) && holds(fact.change.before) && !holds(fact.change.after))
-      return !expires || decides(in, Decision::broker_session_expired, host(in), fact.stamp.at);
+      return !expires || decides(in, Decision::broker_session_expired, host(in), fact.stamp.at) ||
+             (in.clause.find("restart") != nullptr && decides(in, Decision::broker_restarted, host(in), fact.stamp.at));
   return false;
 }
 
@@ -183,6 +184,11 @@ bool removed_member(In in) {
           restarts || (fault.host == process(in) && ends_process(fault.kind) && is_time(in, "restart", fault.end.at));
     if (!restarts) return false;
   }
+  const ConsumerDriver* driver =
+      process(in) < in.run.facts.hosts.size() ? in.run.view.consumer_driver(process(in)) : nullptr;
+  if (in.clause.find("static") != nullptr &&
+      (driver == nullptr || (!driver->member.is_static && driver->member.config.group_instance_id.empty())))
+    return false;
   const bool expires = in.clause.find("expiry") != nullptr || in.clause.find("restart") != nullptr;
   return decides(in, expires ? Decision::member_session_expired : Decision::member_rejoin_timed_out, process(in),
                  time(in, "at"));
@@ -200,8 +206,10 @@ bool missed_poll(In in) {
 
 // The parts are no longer than the wait, and a member that they name belongs to a group that has rebalanced by then.
 bool has_parts(In in) {
+  const Duration wait =
+      std::max(in.finding.to - in.finding.from, sim::is_time(in.finding.kind) ? Duration{in.finding.amount} : 0s);
   for (const Message& part : in.clause.find("parts")->messages) {
-    if (Duration{number(part, "time")} > in.finding.to - in.finding.from + 200ms) return false;
+    if (Duration{number(part, "time")} > wait + 200ms) return false;
     const std::string member = first_name(part.find("what")->messages.front(), "host");
     if (!member.empty() && (!in.run.host(member) ||
                             in.run.view.consumer_driver(in.run.facts.hosts[*in.run.host(member)].process) == nullptr))

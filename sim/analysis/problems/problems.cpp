@@ -158,8 +158,8 @@ class ProblemList {
       return is_start_up_effect(result_, result_.findings[index]);
     });
     problem.statement = measured.statement();
-    if (problem.figure == Figure::pause)
-      problem.statement.set({"partitions", Message{"problem.a-partition"}}).set({"count", 1});
+    if (problem.figure == Figure::pause || problem.figure == Figure::outage) problem.statement.set({"count", 1});
+    if (problem.figure == Figure::pause) problem.statement.set({"partitions", Message{"problem.a-partition"}});
     problem.rank = ranks_.measured(problem);
     if (problem.figure == Figure::split_keys && own.empty()) refer_to_other_partitioner(problem);
     if (problem.figure == Figure::pause) add_later_pauses(problem);

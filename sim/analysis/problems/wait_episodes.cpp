@@ -105,18 +105,25 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
       group != nullptr && has_repeats && problem.figure == Figure::pause)
     for (const ListedPause& pause : group->pauses)
       if (shared_time(pause.span, period) >= 1s) partitions.insert(pause.partition);
+  // Only some partitions have the longest pause if an eager rebalance or another fault stops the others later.
+  if (longest.symptom.find("later") != nullptr && !has_repeats && episode.reasons.size() == 1 &&
+      Duration{longest.amount} >= 10s)
+    episode.reasons.push_back(
+        {"problem.later-pauses", {*longest.symptom.find("later"), *longest.symptom.find("from")}});
   // The figure can also be an outage of the whole producer that no single partition has.
   if (longest.amount < episode.amount - episode.amount / 100) partitions.clear();
   statement.set({"time", Duration{episode.amount}});
   if (!partitions.empty())
     statement.set({"partitions", partitions_named(result, partitions, problem.figure == Figure::pause)});
   if (partitions.size() > 1) statement.set({"count", partitions.size()});
+  if (has_repeats && problem.figure == Figure::outage) statement.set({"count", 2});
   if (partitions.size() > 1 || has_repeats) statement.set({"most", Message{"problem.up-to"}});
   if (longest.to >= kStart + result.simulated) statement.set({"note", Message{"problem.until-the-end"}});
   // The times tell several episodes apart.
   if (has_repeats || (!begins_together && problem.short_parts.size() > 1))
-    statement.set({"note", Message{has_repeats ? "problem.repeated" : "problem.period",
-                                   {{"from", period.begin}, {"to", period.end}}}});
+    statement.set(
+        {"note", Message{has_repeats && problem.figure != Figure::outage ? "problem.repeated" : "problem.period",
+                         {{"from", period.begin}, {"to", period.end}}}});
   else if (problem.short_parts.size() > 1)
     statement.set({"from", episode.span.begin});
 }

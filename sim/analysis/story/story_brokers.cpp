@@ -120,10 +120,16 @@ void narrate_starts(Narration& story) {
     story.add(start.stamp, StoryKind::good, {start.host}, running, delay).relevance =
         recovered || is_new ? Relevance::always : Relevance::if_it_ends_a_wait;
   }
-  for (const RegistrationFact& rejected : index.facts.registrations)
-    story.add(rejected.stamp, StoryKind::election, {rejected.broker},
-              {"story.registration-rejected", {{"broker", index.name(rejected.broker)}}},
-              {"story.previous-session", {{"timeout", rejected.session_timeout}}});
+  for (const RegistrationFact& rejected : index.facts.registrations) {
+    // After a controlled shutdown, the broker leads no partition that could wait for it.
+    const ImpairmentId stop = index.outage_of(rejected.broker, kStart, rejected.stamp.at);
+    const bool is_routine = stop && index.facts.impairments[*stop].kind == ImpairmentKind::shut_down;
+    story
+        .add(rejected.stamp, StoryKind::election, {rejected.broker},
+             {"story.registration-rejected", {{"broker", index.name(rejected.broker)}}},
+             {"story.previous-session", {{"timeout", rejected.session_timeout}}})
+        .relevance = is_routine ? Relevance::routine : Relevance::always;
+  }
 }
 
 struct PartitionLoss : LogLoss {

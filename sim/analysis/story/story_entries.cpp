@@ -53,7 +53,9 @@ std::vector<Message> degradations(const verbs::Degrade& link) {
   if (link.latency.first > 0) parts.push_back({"story.link.latency", {{"latency", Duration{link.latency.first}}}});
   if (link.jitter.first > 0) parts.push_back({"story.link.jitter", {{"jitter", Duration{link.jitter.first}}}});
   if (link.loss.numerator > 0)
-    parts.push_back({"story.link.loss", {{"lost", link.loss.numerator}, {"of", link.loss.denominator}}});
+    parts.push_back(
+        {"story.link.loss",
+         {{"lost", link.loss.numerator}, {"of", link.loss.denominator}, {"percentage", ratio_label(link.loss, 100)}}});
   if (link.bandwidth_bits > 0) parts.push_back({"story.link.bandwidth", {{"bytes", Bytes{link.bandwidth_bits / 8}}}});
   return parts;
 }

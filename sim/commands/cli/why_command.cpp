@@ -305,7 +305,7 @@ class WhyCommand {
 
   // Whether the problem's subject selects it, and not another problem, client or variant.
   bool can_ask_for(const Result& result, const Problem& problem) {
-    const WhySubject asked = read_subject(subject_to_ask(problem)).asked;
+    const WhySubject asked = read_subject(word_to_ask(problem)).asked;
     const std::size_t chosen = choose_variant(asked);
     if (chosen == results_.size() || results_[chosen].variant != result.variant) return false;
     const Finding* finding = select(result, problem_symptom(result, problem)).finding;
@@ -321,7 +321,7 @@ class WhyCommand {
                        {has_subject ? "why.besides" : "why.besides-explained", {{"headline", problem.statement}}},
                        largest.finding == nullptr ? Cause::unknown : largest.finding->explanation.cause,
                        has_subject};
-    if (has_subject) other.note.set({"harm", subject_to_ask(problem)});
+    if (has_subject) other.note.set({"harm", word_to_ask(problem)});
     if (largest.finding == nullptr || (has_subject && severity_of(problem.kind) >= severity_of(explained.kind)))
       return other;
     const std::string causes = reason_sentences(short_causes(*largest.finding));

@@ -214,6 +214,7 @@ class Placeholders {
     if (placeholder == "g" || placeholder == (consumer_protocol_ ? "kip848" : "classic")) return group_->name;
     if (placeholder == "async" && group_->prototype.commit == CommitMode::async) return group_->name;
     if (placeholder == "several" && group_->members.size() > 1 && !group_->share()) return group_->name;
+    if (placeholder == "eager" && !consumer_protocol_) return group_value("several");
     if (placeholder == "backoff") return backoff_for_outage();
     if (placeholder == "new topic" && group_->prototype.failure.dead_letter.empty() && unused_topic().empty())
       return "dead-letters";

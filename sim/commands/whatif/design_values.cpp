@@ -70,6 +70,11 @@ void add_design_values(const GroupSpec& group, const Scenario& scenario, Placeho
   if (member.process_poll.first > 0) values["batching"] = group.name;
   if (is_tiny_transaction(member.pipeline.records)) values["tiny transactions"] = member.pipeline.name;
   if (!group.share() && member.config.session_timeout <= 10s) values["short session"] = group.name;
+  // The consumer protocol has its own session timeout, so a comparison is fair only with the default.
+  if (!group.share() && group.members.size() > 1 && member.config.session_timeout == 45s)
+    values["usual session"] = group.name;
+  if (member.commits_between_records()) values["commits each record"] = group.name;
+  if (member.workers.threads > 0) values["4 threads"] = std::to_string(4 * member.workers.threads);
   values["its rack"] = member.rack;
   if (member.config.heartbeats_between_records)
     values["long session"] =

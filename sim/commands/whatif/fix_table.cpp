@@ -36,7 +36,9 @@ std::span<const FixRow> cause_rows() {
        {},
        "timeline.{at once}.next.when=under_replicated() == 0"},
       {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, unclean_election},
-       "timeline.{roll}.next.when=under_replicated() == 0"},
+       "timeline.{roll}.next.when=under_replicated() == 0",
+       {},
+       "topics.{t}.config.min.insync.replicas<2"},
       {{client_not_running, initial_rebalance_delay}, "timeline.{at once}.one_by_one=true"},
       {{compacted}, "topics.{t}.config.min.compaction.lag.ms>3600000"},
       {{compacted}, "topics.{t}.config.cleanup.policy=delete"},
@@ -187,9 +189,6 @@ std::span<const FixRow> cause_rows() {
        "producers.{p}.config.linger.ms>20"},
       {{slow_on_the_way}, kCompression},
       {{buffer_full}, "producers.{p}.config.buffer.memory>33554432"},
-      // A smaller buffer makes send() wait, so that no batch expires in it.
-      {{thin_link, slow_on_the_way, full_links, one_round_trip_at_a_time, quota_exceeded},
-       "producers.{p}.config.buffer.memory<2000000"},
       {{buffer_full, topic_missing}, "producers.{p}.config.max.block.ms>60000"},
       {{buffer_full, topic_missing}, "producers.{p}.config.buffer.memory>268435456"},
       {{too_large_after_recompression, recompression_time}, "topics.{t}.config.compression.type=producer"},
@@ -205,7 +204,10 @@ std::span<const FixRow> cause_rows() {
        {},
        "topics.{t}.config.max.message.bytes>10485760"},
 
-      {{queue_full}, "producers.{p}.config.queue.buffering.max.messages>10000000"},
+      {{queue_full},
+       "producers.{p}.config.queue.buffering.max.messages>10000000",
+       {},
+       "producers.{p}.config.delivery.timeout.ms>120000"},
       {{queue_full}, "producers.{p}.config.queue.buffering.max.kbytes>1048576"},
       {{queue_full}, "producers.{p}.on.queue.full=wait"},
       {{topic_missing}, "producers.{p}.config.topic.metadata.propagation.max.ms>300000"},
@@ -472,7 +474,7 @@ std::span<const FixRow> cause_rows() {
       {{fetch_waits_for_bytes}, "consumers.{g}.config.fetch.max.wait.ms<50"},
 
       {{reader_too_slow, uneven_assignment, too_few_partitions, hot_key, member_slowed, worked_through_first,
-        retention_faster_than_reader},
+        retention_faster_than_reader, sticky_partitioner},
        "consumers.{g}.members>{all}"},
       {{hot_key, member_slowed, reader_too_slow, too_few_partitions, uneven_assignment, worked_through_first},
        "producers.{skewed}.key=uniform(1000)"},
@@ -489,6 +491,7 @@ std::span<const FixRow> cause_rows() {
       {{reader_too_slow}, "consumers.{g}.members={2m}"},
       {{few_records_per_poll}, "consumers.{g}.config.max.poll.records>5000"},
       {{few_records_per_poll}, "consumers.{g}.poll.every=1s"},
+      {{too_few_partitions, reader_too_slow, waited_after_delivery}, "consumers.{g}.workers.threads={4 threads}"},
       {{slow_record}, "consumers.{g}.workers=8"},
       {{slow_record}, "consumers.{g}.members>{all}"},
       {{slow_record, slow_record_blocks_commit, poll_interval_exceeded, busy_member_holds_the_rebalance,
@@ -506,7 +509,7 @@ std::span<const FixRow> cause_rows() {
       {{schema_rejected}, "registry.compatibility=NONE", "cost.no-schema-check"},
       {{schema_unreadable}, "consumers.{g}.schema={last schema}"},
       {{reader_too_slow, uneven_assignment, too_few_partitions, hot_key, retention_faster_than_reader,
-        key_moved_by_new_partitions, poll_interval_exceeded, worked_through_first},
+        key_moved_by_new_partitions, poll_interval_exceeded, worked_through_first, sticky_partitioner},
        "consumers.{g}.process={w/4}"},
       {{share_lock_expired, share_delivery_limit}, "consumers.{g}.config.share.record.lock.duration.ms>60000"},
       {{share_lock_held, share_lock_limit}, "consumers.{g}.config.share.record.lock.duration.ms<15000"},
@@ -540,7 +543,10 @@ constexpr std::pair<SymptomKind, std::string_view> kSymptomRows[] = {
     {SymptomKind::latency, "producers.{p}.rate=await({10a})"},
     {SymptomKind::skipped, "consumers.{g}.on.failure.backoff={backoff}"},
     {SymptomKind::pause, "consumers.{several}.static=true"},
-    {SymptomKind::pause, "consumers.{several}.config.group.protocol=consumer"},
+    {SymptomKind::pause, "consumers.{eager}.config.partition.assignment.strategy=cooperative-sticky"},
+    {SymptomKind::pause, "consumers.{usual session}.config.group.protocol=consumer"},
+    {SymptomKind::outage, "consumers.{commits each record}.commit=sync"},
+    {SymptomKind::latency, "consumers.{commits each record}.commit=sync"},
     {SymptomKind::outage, "producers.{p}.config.request.timeout.ms<5000"},
     {SymptomKind::outage, "consumers={quiet topic}"},
     {SymptomKind::latency, "consumers={quiet topic}"},
@@ -559,6 +565,8 @@ constexpr std::string_view kSlowDesignRows[] = {
     "consumers.{g bootstrap}.bootstrap=all brokers",
     "consumers.{batching}.config.max.poll.records>500",
 };
+
+constexpr FixRow kSmallBuffer{{Cause::thin_link}, "producers.{p}.config.buffer.memory<2000000"};
 
 // The usual fixes for a wait, and for sends that time out.
 constexpr FixRow kUsualRows[] = {
@@ -584,6 +592,7 @@ std::vector<FixRow> usual_rows(SymptomKind kind) {
 std::vector<FixRow> all_fix_rows() {
   std::vector<FixRow> rows{cause_rows().begin(), cause_rows().end()};
   rows.insert(rows.end(), std::begin(kUsualRows), std::end(kUsualRows));
+  rows.push_back(kSmallBuffer);
   for (const auto& [symptom, set] : kSymptomRows) rows.push_back({{}, set});
   for (const std::string_view set : kSlowDesignRows) rows.push_back({{}, set});
   return rows;
@@ -595,6 +604,10 @@ std::vector<FixRow> rows_for(SymptomKind kind, Cause cause) {
     if (cause != Cause::unknown && std::count(row.causes.begin(), row.causes.end(), cause) > 0) rows.push_back(row);
   for (const auto& [symptom, set] : kSymptomRows)
     if (symptom == kind) rows.push_back({{}, set});
+  // A smaller buffer makes send() wait, so that no batch expires in it. That only moves a wait into the application.
+  using enum Cause;
+  for (const Cause slow : {thin_link, slow_on_the_way, full_links, one_round_trip_at_a_time, quota_exceeded})
+    if (cause == slow && kind == SymptomKind::failed) rows.push_back(kSmallBuffer);
   if (severity_of(kind) == SymptomSeverity::delay || kind == SymptomKind::failed)
     for (const std::string_view set : kSlowDesignRows) rows.push_back({{}, set});
   return rows;

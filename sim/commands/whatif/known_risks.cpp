@@ -167,6 +167,8 @@ void add_known_risks(ConfigChange& change, const Scenario& scenario) {
     change.risks.push_back(row->message);
     change.priority = row->priority;
   }
+  if (change.set.starts_with("consumers.") && change.risks == std::vector<std::string_view>{"risk.early-retry"})
+    change.risks = {"risk.early-refetch"};
   if (change.already_set) change.tradeoff = {};
   if (change.prerequisite.find("heartbeat.interval.ms=") != std::string::npos) return;  // it only fits the session
   const RiskRow* second = risk_row(kRiskRows, change.prerequisite, scenario);

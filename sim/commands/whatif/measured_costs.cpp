@@ -122,6 +122,10 @@ bool outweighs(const SummaryValue& cost, const Result& before, const Result& aft
   if (cost.kind == SymptomKind::removed && !after.delivery.empty() &&
       amount(after, SymptomKind::skipped, "") <= amount(before, SymptomKind::skipped, ""))
     return false;
+  // An earlier rebalance or retry can repeat a few records, which at-least-once delivery allows.
+  if (severity == SymptomSeverity::delay && severity_of(cost.kind) == SymptomSeverity::duplication &&
+      cost.value - cost.original <= before.total["sent"] / 1000)
+    return false;
   return severity_of(cost.kind) <= severity;
 }
 

@@ -212,9 +212,13 @@ class RemedyEvaluator {
     const WhatIfRun after = rerun(std::move(*scenario));
     if (after.unfinished) return;
     remedy.extended_duration = extended_duration;
-    if (is_reduced_enough(symptom_, baseline_ * times, after.remaining)) return;
+    // The records can return with another form of the problem, which the metric does not count.
+    const std::int64_t others = amount(before_, symptom_.kind, symptom_.client) - baseline_;
+    const std::int64_t left = std::max(after.remaining, amount(after.result, symptom_.kind, symptom_.client) -
+                                                            std::max<std::int64_t>(others, 0) * times);
+    if (is_reduced_enough(symptom_, baseline_ * times, symptom_.expectation ? after.remaining : left)) return;
     remedy.outcome = Remedy::Outcome::postponed;
-    remedy.remaining = after.remaining;
+    remedy.remaining = symptom_.expectation ? after.remaining : left;
   }
 
   Remedy evaluate(const ConfigChange& change, const std::optional<WhatIfRun>& after) const {

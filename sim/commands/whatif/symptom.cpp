@@ -203,6 +203,11 @@ std::string_view subject_to_ask(const Problem& problem) {
   return name(problem.kind == SymptomKind::passed ? SymptomKind::skipped : problem.kind);
 }
 
+std::string_view word_to_ask(const Problem& problem) {
+  const bool is_no_outage = problem.kind == SymptomKind::outage && problem.figure != Figure::none;
+  return is_no_outage ? id_of(problem.figure) : subject_to_ask(problem);
+}
+
 bool is_made_for(const Finding& finding, const Symptom& symptom) {
   return !finding.only_for.empty() && symptom.expected.find(std::string{finding.only_for} + "(") != std::string::npos;
 }
@@ -363,7 +368,10 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
   if (asked_kind == SymptomKind::outage) candidates = {SymptomKind::outage, SymptomKind::blocked};
   for (const SymptomKind kind : candidates) {
     const Problem* listed = first_problem(result, kind, client);
-    if (listed != nullptr && listed->is_sum && !listed->parts.empty()) return problem_symptom(result, *listed);
+    // The reruns measure a latency until processing ends, so the answer must explain that time if it is the longer one.
+    if (listed != nullptr && (listed->is_sum || listed->figure == Figure::max_time_to_processed) &&
+        !listed->parts.empty())
+      return problem_symptom(result, *listed);
     Symptom symptom{kind, client, number};
     if (client.empty())
       symptom.client = listed != nullptr && !listed->of_start_up ? listed->client : most_affected_client(result, kind);

@@ -61,6 +61,8 @@ bool is_wrong_count(const Symptom& symptom);
 std::string_view subject_name(const Symptom& symptom);
 /// The subject that a user types to ask about the problem.
 std::string_view subject_to_ask(const Problem& problem);
+/// The word that the text offers for it. The subject `outage` also covers a max latency, which gets its metric here.
+std::string_view word_to_ask(const Problem& problem);
 
 /// The finding that explains most of a symptom.
 struct Selection {

@@ -133,7 +133,7 @@ std::array<std::string, 2> Answer::cause_paragraphs() const {
   const std::string reasons = reason_sentences(finding_reasons(finding));
   if (finding.explanation.cause != Cause::unknown) {
     const Message rule = is_wait_or_lag(symptom.kind) ? Message{} : rule_of(finding.explanation.cause, finding.variant);
-    return {reasons, rule ? Message{"why.rule", {{"rule", rule}}}.sentence() : ""};
+    return {reasons, rule.text().empty() ? "" : Message{"why.rule", {{"rule", rule}}}.sentence()};
   }
   if (!record_events.empty() && !finding.symptom) return {};
   if (!finding.symptom && !reasons.empty()) return {reasons, ""};  // of a rejected admin request

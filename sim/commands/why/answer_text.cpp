@@ -240,7 +240,8 @@ std::string AnswerText::record() const {
 
 std::string AnswerText::heading() { return std::exchange(has_heading_, true) ? "" : "\n" + say("why.fixes") + "\n"; }
 
-// After a fix, a change that helps only in part or weakens a guarantee is only counted. So is a fourth fix.
+// After a fix, a change that helps only in part or weakens a guarantee is only counted. So is a fourth fix, unless it
+// corrects the design.
 std::string AnswerText::change(const Remedy& remedy) {
   const bool is_weaker = !remedy.change.tradeoff.empty();
   if (!all_ && (has_no_effect(remedy) || (is_weaker && !is_useful(remedy)))) {
@@ -250,7 +251,9 @@ std::string AnswerText::change(const Remedy& remedy) {
   constexpr std::size_t kMostGains = 3;
   const bool is_gain = is_useful(remedy) && !remedy.is_worse;
   const bool is_fix = remedy.outcome <= Remedy::Outcome::sometimes && !is_weaker;
-  if (!all_ && is_gain && (is_fix ? fixes_ >= kMostGains : fixes_ > 0 || gains_ >= kMostGains)) {
+  if (!all_ && is_gain &&
+      (is_fix ? fixes_ >= kMostGains && remedy.change.priority != ChangePriority::first
+              : fixes_ > 0 || gains_ >= kMostGains)) {
     ++further_gains_;
     return "";
   }
@@ -310,7 +313,7 @@ std::string AnswerText::notes() const {
     if (has_notes)
       text += paragraph(other.note.text(), 0);
     else if (other.has_subject)
-      subjects.push_back("'" + std::string{subject_to_ask(other.problem)} + "'");
+      subjects.push_back("'" + std::string{word_to_ask(other.problem)} + "'");
   if (!subjects.empty()) text += paragraph(say("why.other-problems", {{"subjects", subjects}}), 0);
   return text.empty() ? text : "\n" + text;
 }

@@ -75,7 +75,8 @@ class RemedySearch {
     for (const Cause cause : finding.explanation.lesser_causes) {
       Finding lesser = finding;
       lesser.explanation.cause = cause;
-      if (!has_fix(ChangePriority::usual)) test(candidates(lesser), Report::fixes);
+      if (!has_fix(symptom_.kind == SymptomKind::failed ? ChangePriority::first : ChangePriority::usual))
+        test(candidates(lesser), Report::fixes);
     }
     const bool lacks_fix = !has_fix(ChangePriority::usual), lacks_cause = finding.explanation.cause == Cause::unknown;
     // A longer timeout lets sends succeed, but leaves their wait.

@@ -15,6 +15,7 @@ constexpr Template kCauseTemplates[] = {
     {"cause.group-coordinator", "the group's coordinator"},
     {"cause.txn-coordinator", "the transaction coordinator"},
     {"cause.expiry", "its session expired at"},
+    {"cause.static", "as a static member"},
     {"cause.slowed", "during the slowdown"},
 
     {"cause.leader", "{host} was {condition}, but stayed the leader of {partition}[ ({role})] until [{expiry} ]{at}"},
@@ -29,7 +30,7 @@ constexpr Template kCauseTemplates[] = {
     {"cause.slow-follower", "{fault}, and {partition}[ ({role})] waited for {host} in its ISR"},
     {"cause.min-isr",
      "[without {missing}, ]the ISR of {partition}[ ({role})] was below {minimum} from {from}[ to {to}][, {effect}]"},
-    {"cause.rejected", "so the producer got {error}"},
+    {"cause.rejected", "and the producer got {error}[ from {at}]"},
     {"cause.only-replica",
      "{partition}[ ({role})] had no replica besides {host}, which was {condition} from {from}[ to {to}]"},
     {"cause.no-leader",
@@ -54,11 +55,12 @@ constexpr Template kCauseTemplates[] = {
      "{host} kept waiting for {peer}, the former leader of {partition}[ ({role})], which was {condition}[ until {to}]"},
 
     {"cause.member",
-     "{host} {host?was|were} {condition}, but stayed in the group until [{expiry} ]{at}[ (a new coordinator had "
+     "{host} {host?was|were} {condition}, but stayed in the group[ {static}] until [{expiry} ]{at}[ (a new coordinator "
+     "had "
      "renewed it at {renewed})]"},
     {"cause.member-kept",
      "{host} {host?was|were} {condition} from {from}[ to {to}], and stayed in the group with {host?its|their} "
-     "partitions"},
+     "partitions[ (a new coordinator renewed the session at {renewed})]"},
     {"cause.new-member-id",
      "{host} restarted at {restart} with a new member id, so the group waited until the old session expired at {at}[ "
      "(a new coordinator had renewed it at {renewed})]"},
@@ -67,6 +69,7 @@ constexpr Template kCauseTemplates[] = {
     {"cause.long-poll",
      "{host} needed more than max.poll.interval.ms = {limit} for the records of one poll()[, at {each} each]"},
     {"cause.rebalance", "the {count?rebalance|rebalances} waited about {parts}", "parts | count"},
+    {"cause.handover", "the partitions waited about {parts}", "parts"},
     {"cause.part", "{time} for {what}"},
     {"cause.part.heartbeat", "the next heartbeat (every {interval})"},
     {"cause.part.initial-delay", "more members (group.initial.rebalance.delay.ms)"},
@@ -74,7 +77,8 @@ constexpr Template kCauseTemplates[] = {
     {"cause.part.commit", "the {host?commit|commits} of {host#consumer}"},
     {"cause.part.poll", "the next poll() of {host#consumer}"},
     {"cause.overload",
-     "[from {since} to {until}, ]{member#consumer} could {member?process|each process} {capacity:record}[ {slowed}], "
+     "[from {since} to {until}, ]{member#consumer} could {member?process|each process} at most {capacity:record}[ "
+     "{slowed}], "
      "and {member?got|each got} {least}[ to {most}][ from {partitions} partitions]"
      "[ (the hot partition {hot} got {share} % of all records)]"},
     {"cause.busy", "{host} was processing earlier records[, at {each} each][ {slowed}]"},

@@ -141,44 +141,10 @@ std::span<const Template> control_templates() {
       {"state.wrong.controller", "stale belief"},
       {"state.wrong.zombie", "zombie controller"},
 
-      // Rules.
-      {"rule.no-controller-majority",
-       "every election and ISR change must be committed by a majority of the controllers. Without a majority, brokers "
-       "keep serving with the metadata that they have, and partitions that need a change stall"},
-      {"rule.controller-election",
-       "the other voters start an election when the active controller resigns, or when it has not responded for "
-       "controller.quorum.fetch.timeout.ms. No leader or ISR can change until a controller works again"},
-      {"rule.former-controller",
-       "a broker looks for the new active controller only after a request to the former one has failed or timed out"},
-      {"rule.broker-session-restarted",
-       "broker sessions exist only in the memory of the active controller. A new one gives every unfenced broker a "
-       "full broker.session.timeout.ms, even a broker that has already failed"},
-      {"rule.broker-session-restarted.zookeeper",
-       "after an outage, ZooKeeper gives every session its full timeout again, even the session of a broker that has "
-       "already failed"},
-      {"rule.zookeeper-unavailable",
-       "every election and ISR change must be written to ZooKeeper, which needs a majority of its servers. Without it, "
-       "brokers keep serving with the metadata that they have, and partitions that need a change stall"},
-      {"rule.controller-session",
-       "the controller is the broker that owns the ephemeral node /controller. Another broker can take over only after "
-       "the owner's ZooKeeper session has ended"},
-      {"rule.controller-loading",
-       "a new controller reads the state of all partitions from ZooKeeper before it elects a leader. That time grows "
-       "with the number of partitions"},
-      {"rule.no-zookeeper-session",
-       "a broker needs a working ZooKeeper session to act as the controller and to stay registered. The controller "
-       "sends no updates to an unregistered broker, which therefore keeps its old roles"},
-
       // Rules in ZooKeeper mode.
-      {"rule.isr-waits-for-the-slowest.zookeeper",
-       "acks=all writes and consumers wait for every in-sync replica. A follower that stops fetching stays in the ISR "
-       "until its ZooKeeper session expires or replica.lag.time.max.ms has passed"},
       {"rule.leader-dead-until-session-ends.zookeeper",
        "failover starts only after the leader's ZooKeeper session has expired. ZooKeeper counts "
        "zookeeper.session.timeout.ms from the last ping, and rounds it up to its next tick"},
-      {"rule.controller-down.zookeeper",
-       "only the controller elects leaders, and it sends the result to each broker. A broker that it cannot reach "
-       "keeps its old roles"},
       {"rule.leader-silent.zookeeper",
        "an interruption causes no failover if the leader's ZooKeeper session survives it "
        "(zookeeper.session.timeout.ms). Clients wait for the same broker"},
@@ -188,8 +154,6 @@ std::span<const Template> control_templates() {
       {"rule.former-leader.zookeeper",
        "a former leader that has not heard of the failover does not redirect its clients. A producer with acks=all "
        "uses it until a request times out, and other clients until their metadata expires (metadata.max.age.ms)"},
-      {"rule.broker-starting.zookeeper",
-       "a broker serves requests only after it has recovered its logs and registered in ZooKeeper"},
 
       // Rules of older releases. FactIndex::cluster_variant() has the release of each.
       {"rule.disk-failed.older",

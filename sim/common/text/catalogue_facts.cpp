@@ -128,7 +128,8 @@ std::span<const Template> fact_templates() {
       {"decision.batch_too_large", "a batch had {observed_size} (max.message.bytes = {size})", "observed_size size"},
       {"decision.larger_than_segment", "a batch had {observed_size} (segment.bytes = {size})", "observed_size size"},
       {"decision.sequence_out_of_order",
-       "{host} expected sequence number {limit} and got {observed} (OUT_OF_ORDER_SEQUENCE_NUMBER)",
+       "{host} found a gap in the sequence numbers: it expected {limit} and got {observed} "
+       "(OUT_OF_ORDER_SEQUENCE_NUMBER)",
        "host limit observed"},
       {"decision.timestamp_too_old",
        "a timestamp was {observed_time} behind the broker's clock (message.timestamp.before.max.ms = {time})",
@@ -375,7 +376,7 @@ std::span<const Template> fact_templates() {
       {"wait.dead_connection", "{host} got no response on its open connection to {peer}", "host peer"},
       {"wait.retransmission", "TCP waited for its retransmission timeout to resend lost packets", ""},
       {"wait.network", "the one-way latency from {host} to {peer} was {time}", "host peer time"},
-      {"wait.bandwidth", "a link on the way between {host} and {peer} was saturated ({bandwidth}/s)",
+      {"wait.bandwidth", "the traffic between {host} and {peer} waited for a saturated link ({bandwidth}/s)",
        "host peer bandwidth"},
       {"wait.request_queue", "requests queued for the threads of {peer}", "peer"},
       {"wait.disk", "{host} waited for {host?its disk|their disks}[ (flush.messages = {nonzero_limit})]",

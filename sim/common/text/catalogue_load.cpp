@@ -41,18 +41,6 @@ std::span<const Template> load_templates() {
       {"reason.no-page-cache", "the brokers have no page cache (page.cache: 0B)"},
       {"reason.random-access", "each batch costs a seek of {time} (access: random)"},
       {"cost.no-encryption", "the traffic is no longer encrypted"},
-      {"rule.tls-encryption",
-       "TLS costs CPU time for each byte, and it prevents zero copy. One network thread does this work for each "
-       "connection"},
-      {"rule.no-zero-copy",
-       "this is a thought experiment. In plaintext, Kafka passes records from the page cache to the socket with "
-       "sendfile, and does not copy them through the broker's memory"},
-      {"rule.no-page-cache",
-       "this is a thought experiment. Kafka appends to the page cache and serves recent records from it, so neither "
-       "waits for the disk"},
-      {"rule.random-disk-access",
-       "this is a thought experiment. Kafka appends to the end of a log and reads it in order, so many batches share "
-       "one seek"},
   };
   return kTemplates;
 }

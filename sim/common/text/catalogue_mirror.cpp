@@ -142,9 +142,6 @@ std::span<const Template> mirror_templates() {
       {"rule.offsets-differ-between-clusters",
        "MirrorMaker 2 keeps the partition of a record, but not its offset. Retention, compaction, transaction markers "
        "and duplicates make the offsets of the two clusters differ."},
-      {"rule.backlog-after-failover",
-       "a group receives nothing from the second cluster until it has failed over and has its partitions there. It "
-       "must then read all records from its start offset."},
   };
   return kTemplates;
 }

@@ -120,12 +120,6 @@ std::span<const Template> outside_templates() {
        "client"},
       {"diagram.real.backlog", "group {group} has {count:record} that it has not {until}"},
       {"diagram.real.rebalance", "group {group} is rebalancing"},
-      {"rule.latency-of-retries",
-       "a client sends the records of a failed attempt again, so their latency includes all attempts and the waits "
-       "between them"},
-      {"rule.latency-of-one-request",
-       "a record is acknowledged when its request has reached the leader and the response has come back. A broker "
-       "handles the requests of one connection one after another"},
       {"rule.not-sent-again",
        "after a failed attempt, the client must send the records again or report an error to the application. The "
        "requests show no further attempt"},

@@ -5,9 +5,9 @@ namespace kafkasim::sim {
 
 std::span<const Template> quota_templates() {
   static constexpr Template kTemplates[] = {
-      {"wait.produce_quota", "{peer} throttled {host} (producer_byte_rate = {size}/s for {entity})",
+      {"wait.produce_quota", "{peer} throttled {host} (producer_byte_rate = {size}/s per broker for {entity})",
        "peer host size entity"},
-      {"wait.fetch_quota", "{peer} throttled {host} (consumer_byte_rate = {size}/s for {entity})",
+      {"wait.fetch_quota", "{peer} throttled {host} (consumer_byte_rate = {size}/s per broker for {entity})",
        "peer host size entity"},
       {"wait.request_quota", "{peer} throttled {host} (request_percentage = {percentage} for {entity})",
        "peer host percentage entity"},

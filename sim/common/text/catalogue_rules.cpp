@@ -14,9 +14,6 @@ std::span<const Template> rule_templates() {
       {"rule.last-replica-standing",
        "if the last in-sync replica loses its unflushed records and becomes the leader again, the other replicas "
        "truncate their copies"},
-      {"rule.assignment-waits-for-wall-clock",
-       "the coordinator measures its assignment interval with the wall clock. If that clock goes back, the next "
-       "assignment waits until the clock has caught up"},
       {"rule.isr-shrunk-to-one",
        "acks=all waits only for the current in-sync replicas. If the ISR shrinks to one replica, its copy is the only "
        "one that counts"},
@@ -54,9 +51,6 @@ std::span<const Template> rule_templates() {
       {"rule.truncation-in-one-epoch",
        "a consumer detects a truncation by the leader epoch. A leader that loses records and keeps its epoch gives "
        "their offsets to new records, and a consumer misses the new records below its position"},
-      {"rule.waited-after-delivery",
-       "the end-to-end latency ends when poll() returns a record. The record can then wait in the application for "
-       "earlier records or for a retry, and needs its own processing time"},
       {"rule.truncation-not-detected",
        "before Kafka 2.3 (KIP-320), a consumer does not validate its position with a new leader. If the new log has "
        "grown to that position, the consumer misses the new records below it"},
@@ -72,41 +66,28 @@ std::span<const Template> rule_templates() {
        "partition stays offline until one returns"},
       {"rule.min-isr-not-met",
        "below min.insync.replicas the leader rejects acks=all writes, and the high watermark stops advancing"},
-      {"rule.isr-waits-for-the-slowest",
-       "acks=all writes and consumers wait for every in-sync replica. A slow or stopped follower stays in the ISR "
-       "until it is fenced or has not caught up for replica.lag.time.max.ms"},
       {"rule.leader-dead-until-session-ends",
        "failover starts only after the leader has missed its heartbeats for broker.session.timeout.ms"},
       {"rule.leader-silent-not-reset",
        "a broker that does not respond does not close its connections either. A client finds the new leader after "
        "request.timeout.ms, unless something else makes it refresh its metadata"},
-      {"rule.controller-down",
-       "only the controller elects leaders and changes the ISR. Without it, partitions that need such a change stall"},
       {"rule.leader-silent",
        "a failover begins only after broker.session.timeout.ms, so a shorter interruption causes none. Until then, "
        "clients wait for the same broker"},
       {"rule.all-replicas-away",
        "a partition is offline while all its replicas are unavailable. Use more replicas, or wait until a stopped "
        "broker has rejoined the ISR before you stop the next"},
-      {"rule.follower-paused-at-a-new-leader",
-       "a follower that fetches before the new leader is ready gets an error and backs off. acks=all writes wait for "
-       "it"},
       {"rule.leader-out-of-reach",
        "the controller still receives the leader's heartbeats, so there is no failover. A client can use a partition "
        "only through its leader"},
       {"rule.client-not-running",
        "a client that is frozen or stopped makes no progress, even if the cluster is healthy"},
-      {"rule.client-cut-off",
-       "TCP retransmits at growing intervals, so a client can resume several seconds after a network partition heals"},
       {"rule.former-leader",
        "a former leader that has not heard of the failover returns no error. A client leaves it when a request times "
        "out (request.timeout.ms), as a write with acks=all does. A client that still gets responses keeps using it "
        "until it refreshes its metadata (metadata.max.age.ms)"},
       {"rule.no-metadata",
        "send() needs the metadata of its topic, and waits up to max.block.ms for a broker to return it"},
-      {"rule.broker-unavailable",
-       "a client keeps using the broker that it chose for a request until the connection fails and it has new "
-       "metadata"},
       {"rule.no-common-assignor",
        "all members of a group must share an assignor. Java consumers change it in two rolling restarts, with both "
        "assignors listed in between. librdkafka rejects a list of eager and cooperative assignors, so stop all its "
@@ -128,14 +109,6 @@ std::span<const Template> rule_templates() {
        "assign() bypasses the group protocol, so nothing prevents two consumers from reading the same partition"},
       {"rule.dual-write",
        "a write to another system and a write to Kafka are not atomic. A failure between them leaves only one of them"},
-      {"rule.broker-starting",
-       "a broker serves requests only after it has recovered its logs and the controller has unfenced it"},
-      {"rule.many-logs-to-load",
-       "a broker loads all its logs before it serves requests, and after a crash it also recovers each of them. The "
-       "time grows with the number of replicas on the broker"},
-      {"rule.many-partitions",
-       "a broker applies a metadata change to its replicas one after another. The time grows with the number of "
-       "partitions that change"},
       {"rule.log-damaged",
        "a log ends at its last complete batch, and log recovery truncates it at the first invalid batch. Only another "
        "replica that becomes the leader can restore the records"},
@@ -152,34 +125,6 @@ std::span<const Template> rule_templates() {
       {"rule.disk-failed",
        "an I/O error takes the log directory and its replicas offline until the broker restarts. The controller elects "
        "other leaders. A broker halts if it loses its metadata log or its last log directory"},
-      {"rule.slow-disk",
-       "a replica responds only after it has written the records, and flushed them if the topic requires that"},
-      {"rule.page-cache-miss",
-       "a fetch of old data reads from disk on a network thread. Other connections on that thread wait meanwhile"},
-      {"rule.busy-broker",
-       "a broker serves requests with a fixed number of network and I/O threads, and one request of a connection at a "
-       "time"},
-      {"rule.slow-on-the-way", "every request crosses the degraded link and takes longer"},
-      {"rule.far-away",
-       "every request needs a round trip. Larger batches and more requests in flight raise the throughput, but not the "
-       "speed of one request"},
-      {"rule.full-links",
-       "all traffic of a host shares its link, including replication. Less traffic or more bandwidth shortens the "
-       "queue"},
-      {"rule.lossy-link",
-       "TCP retransmits a lost packet after 200 ms or more, and later data on the connection waits for it"},
-      {"rule.thin-link", "a consumer cannot read faster than its link carries data"},
-      {"rule.one-round-trip-at-a-time",
-       "throughput is limited to batch.size times max.in.flight.requests.per.connection for each partition and round "
-       "trip"},
-      {"rule.linger-for-a-full-batch", "the producer sends a batch when it is full or when linger.ms has passed"},
-      {"rule.fetch-waits-for-bytes",
-       "a broker answers a fetch when it has fetch.min.bytes or when fetch.max.wait.ms has passed"},
-      {"rule.small-fetches",
-       "a consumer has one fetch in flight for each broker, so the fetch size limits its throughput"},
-      {"rule.follower-high-watermark",
-       "a follower serves records only up to the high watermark that it knows. With little traffic it learns a new "
-       "value late"},
       {"rule.transaction-aborted", "records that are still in the buffer fail when their transaction is aborted"},
       {"rule.fenced-by-its-twin",
        "a transactional.id belongs to one producer at a time. A producer that initializes it aborts the open "
@@ -201,8 +146,6 @@ std::span<const Template> rule_templates() {
       {"rule.hanging-transaction",
        "no timeout ends a hanging transaction, so an operator must abort it. transaction.partition.verification.enable "
        "prevents it"},
-      {"rule.pending-offsets",
-       "a consumer waits for its committed offsets until the transaction that holds them commits or is aborted"},
       {"rule.missed-abort-marker",
        "a replica that is offline for longer than delete.retention.ms can miss transaction markers in a compacted "
        "topic"},
@@ -252,12 +195,6 @@ std::span<const Template> rule_templates() {
       {"rule.too-large-after-recompression",
        "if the topic's compression.type differs from the producer's, the leader rewrites each batch. "
        "max.message.bytes limits the batch both before and after that"},
-      {"rule.compression-time",
-       "a codec takes CPU time for each byte, and one thread runs it for one batch at a time. gzip is the slowest "
-       "codec"},
-      {"rule.recompression-time",
-       "if the topic's compression.type differs from the producer's, the leader rewrites each batch on an I/O thread. "
-       "It handles one request of a connection at a time"},
       {"rule.key-missing", "a compacted topic accepts only records that have a key"},
       {"rule.sequence-gap",
        "a leader accepts the batches of an idempotent producer only in the order of their sequence numbers"},
@@ -288,12 +225,6 @@ std::span<const Template> rule_templates() {
        "a former leader that has not heard of the failover returns no error. A client leaves it when a request times "
        "out, as a write with acks=all does. A client that still gets responses keeps using it until it refreshes its "
        "metadata (topic.metadata.refresh.interval.ms)"},
-      {"rule.one-round-trip-at-a-time.librdkafka",
-       "with librdkafka, each request has one batch, up to max.in.flight requests per broker. With idempotence, a "
-       "partition sends only while fewer than 5 of its records are unacknowledged, so usually one batch per round "
-       "trip"},
-      {"rule.fetch-waits-for-bytes.librdkafka",
-       "a broker answers a fetch when it has fetch.min.bytes or when fetch.wait.max.ms has passed"},
       {"rule.delivery-timeout-too-short.librdkafka",
        "the producer retries only until message.timeout.ms has passed. Here the outage was longer than that"},
       {"rule.record-too-large.librdkafka",
@@ -337,11 +268,6 @@ std::span<const Template> rule_templates() {
       {"rule.client-session-expired",
        "after session.timeout.ms without a successful heartbeat, librdkafka stops consuming and rejoins as a new "
        "member. The Java consumer keeps consuming"},
-      {"rule.prefetch-queue-full",
-       "when its queue holds queued.min.messages records or queued.max.messages.kbytes, librdkafka stops fetching for "
-       "fetch.queue.backoff.ms"},
-      {"rule.fetch-error-backoff",
-       "after a failed fetch, librdkafka waits for fetch.error.backoff.ms, even if it knows the new leader"},
       {"rule.committed-too-low",
        "a commit names the next record to read. A commit of the last processed offset repeats that record, and leaves "
        "a "
@@ -368,12 +294,6 @@ std::span<const Template> rule_templates() {
        "commit"},
       {"rule.nothing-committed",
        "without a committed offset, auto.offset.reset decides where each new consumer starts"},
-      {"rule.not-yet-committed",
-       "the committed lag, which Kafka's tools call consumer lag, is the log end offset minus the committed offset. "
-       "It includes records that were consumed and not yet committed"},
-      {"rule.transaction-markers",
-       "a transaction marker takes an offset. A commit of the last record's offset + 1 therefore leaves a "
-       "committed lag of 1"},
       {"rule.told-to-go-forward", "a group never reads the records that it moves past"},
       {"rule.told-to-read-again", "a group receives all records again from the offset that it moves back to"},
       {"rule.failing-record",
@@ -384,9 +304,6 @@ std::span<const Template> rule_templates() {
       {"rule.given-up-by-the-application",
        "after the group commits past a skipped record, it never receives it again. A dead letter topic would keep it"},
       {"rule.group-is-full", "the coordinator rejects members above group.max.size"},
-      {"rule.reader-came-late",
-       "records stay in the log until a consumer reads them. The time before the group starts counts as end-to-end "
-       "latency"},
       {"rule.reader-ended", "an exception from poll() or a commit ends an application that does not catch it"},
       {"rule.fatal-client-error",
        "a client does not recover from a fatal error. The application must close it and create a new one, or the "
@@ -394,14 +311,6 @@ std::span<const Template> rule_templates() {
       {"rule.generation-outdated",
        "each completed join phase starts a new generation, and the coordinator rejects a commit from an older one. The "
        "member stays in the group and can commit again"},
-      {"rule.sticky-partitioner-skew",
-       "before Kafka 3.3, the sticky partitioner changes the partition only when a batch is closed. Batches for a slow "
-       "broker stay open longer, so that broker gets more records (KIP-794)"},
-      {"rule.busy-broker.librdkafka",
-       "a librdkafka producer sends one request for each partition, and a broker serves the requests of a connection "
-       "one at a "
-       "time. With acks=all, each request first waits for its replication"},
-      {"rule.partition-not-seen", "a group discovers new partitions when its members refresh their metadata"},
       {"rule.poll-interval-exceeded",
        "a member that exceeds max.poll.interval.ms loses its partitions, a static member only when its session "
        "expires. The next owner starts at the last commit"},
@@ -414,33 +323,6 @@ std::span<const Template> rule_templates() {
       {"rule.poll-interval-exceeded.busy",
        "a member that does not rejoin within the rebalance timeout (max.poll.interval.ms) loses its partitions. The "
        "next owner starts at the last commit"},
-      {"rule.member-slowed.busy",
-       "a slow consumer with heartbeats: between_records keeps its partitions as long as each record takes well under "
-       "session.timeout.ms"},
-      {"rule.dead-member-until-session-ends",
-       "a consumer that ends without LeaveGroup keeps its partitions until session.timeout.ms has passed"},
-      {"rule.busy-member-holds-the-rebalance",
-       "a rebalance completes only when every member has rejoined, and a member rejoins only inside poll()"},
-      {"rule.initial-rebalance-delay",
-       "an empty group delays its first rebalance, so that members that start together need only one"},
-      {"rule.heard-with-the-next-heartbeat",
-       "a rebalance waits until every member has rejoined. An eager assignor revokes all partitions for that time"},
-      {"rule.two-step-hand-over",
-       "a cooperative rebalance revokes partitions in one round and assigns them in the next"},
-      {"rule.listener-takes-long",
-       "a rebalance listener runs inside poll(), and the member continues only when it returns"},
-      {"rule.static-member-away",
-       "a static member keeps its partitions until its session expires. That avoids a rebalance, and no other member "
-       "reads them meanwhile"},
-      {"rule.assigned-with-the-next-heartbeat",
-       "a classic member in a group of the consumer protocol learns of a change from its next heartbeat. It then "
-       "rejoins without waiting for the other members"},
-      {"rule.assigned-with-the-next-heartbeat.consumer-protocol",
-       "in the consumer protocol, a member learns of its assignment only from a heartbeat response. A partition that "
-       "moves therefore waits for heartbeats, while the members keep consuming their other partitions"},
-      {"rule.busy-member-delays-reconciliation",
-       "a member revokes and takes over partitions only inside poll(). The other members keep consuming their own "
-       "partitions meanwhile"},
       {"rule.revocation-timed-out",
        "the coordinator removes a member that does not revoke its partitions within max.poll.interval.ms. The next "
        "owner starts at the last commit"},
@@ -455,54 +337,13 @@ std::span<const Template> rule_templates() {
        "group.consumer.migration.policy decides whether a group with members can change between the classic and the "
        "consumer protocol"},
       {"rule.group-is-full.consumer-protocol", "the coordinator rejects members above group.consumer.max.size"},
-      {"rule.partition-not-seen.consumer-protocol",
-       "the coordinator adds new partitions to the target assignment at a heartbeat. It resolves regular expressions "
-       "in the background"},
-      {"rule.dead-member-until-session-ends.consumer-protocol",
-       "a consumer that ends without leaving its group keeps its partitions until its session expires. The other "
-       "members then receive them with their heartbeats"},
       {"rule.two-members-with-one-instance-id.consumer-protocol",
        "a process that has the group.instance.id of a closed static member takes over its partitions without a "
        "rebalance"},
-      {"rule.listener-takes-long.consumer-protocol",
-       "a rebalance listener runs inside poll(), so the member consumes nothing until it returns. A revoked partition "
-       "moves to its new owner only after that"},
-      {"rule.uneven-assignment.consumer-protocol",
-       "an assignor ignores the load of partitions and never divides one. The range assignor also assigns each topic "
-       "separately, so its first members can get more partitions"},
-      {"rule.paused-by-the-application", "a partition stays paused until resume() or until it is revoked"},
-      {"rule.state-restore",
-       "a task processes no input until its state store has every record of its changelog partition. A checkpoint or "
-       "a standby replica shortens the restore"},
       {"rule.rebalance-in-progress",
        "a commit fails while the member waits for its new assignment. The member stays in the group and can commit "
        "after the next poll()"},
-      {"rule.reader-too-slow",
-       "a consumer polls again only after it has processed the previous records, so its processing time limits the "
-       "throughput"},
-      {"rule.too-few-partitions",
-       "a partition has one consumer in a group. More throughput needs more partitions or faster processing"},
-      {"rule.uneven-assignment",
-       "an assignor ignores the load of partitions and never divides one. RangeAssignor also assigns each topic "
-       "separately, so its first members can get more partitions"},
-      {"rule.sticky-partitioner",
-       "the partitioner sends records without a key to one partition until it has received batch.size bytes. At a low "
-       "rate, one consumer then gets all the work for a long time"},
-      {"rule.hot-key",
-       "all records with one key go to one partition, and one consumer reads it. More consumers do not help that "
-       "partition"},
-      {"rule.slow-record",
-       "a consumer processes its records one after another, so a slow record delays all partitions of that consumer"},
-      {"rule.slow-record-blocks-commit",
-       "a group commits one offset for each partition, so the commit cannot pass an unfinished record"},
       {"rule.slow-message", "a consumer processes one message at a time. The messages that it has prefetched wait"},
-      {"rule.member-slowed", "a slow consumer keeps its partitions as long as it polls within max.poll.interval.ms"},
-      {"rule.few-records-per-poll", "poll() returns at most max.poll.records, so the poll rate limits the throughput"},
-      {"rule.not-polling", "consumers pull. A record waits in the log until the application calls poll()"},
-      {"rule.commit-for-each-record",
-       "commitSync() waits for a round trip to the coordinator and for the replication of the commit"},
-      {"rule.worked-through-first",
-       "a consumer polls again only after it has processed the previous records. New records wait for that poll"},
       {"rule.output-before-offsets",
        "with at-least-once delivery the next instance repeats all input since the last commit. A transaction makes "
        "output and offsets atomic"},
@@ -556,30 +397,44 @@ std::span<const Template> rule_templates() {
       {"rule.share-no-order",
        "a share group gives the records of one partition to several consumers and redelivers single records, so it "
        "keeps no order"},
-      {"rule.share-assignment-delay",
-       "a share group assigns a partition only after its state is initialized, and a member learns its assignment with "
-       "a later heartbeat"},
-      {"rule.share-dead-member",
-       "a member keeps its assignment until its session expires. A partition that is assigned to no other member waits "
-       "that long"},
-      {"rule.share-lock-held",
-       "no other consumer gets an acquired record until its holder acknowledges it, its connection closes or its lock "
-       "expires"},
-      {"rule.share-lock-limit",
-       "a leader delivers no new records while share.partition.max.record.locks records are in flight. They are "
-       "counted from the first record that is not complete"},
-      {"rule.share-batch-held",
-       "a share consumer acquires up to max.poll.records records at once, or more to complete a batch. Idle members "
-       "cannot take them over"},
-      {"rule.share-commit-wait",
-       "commitSync() of a share consumer waits until the leader has written the acknowledgements to "
-       "__share_group_state"},
-      {"rule.share-group-too-slow",
-       "the processing time of its members limits the throughput of a share group. It can use more members than there "
-       "are partitions"},
-      {"rule.share-member-slowed",
-       "a slow share consumer delays the records that it has acquired until it acknowledges them or their locks "
-       "expire"},
+
+      // The rules of waits have no text, because nothing prints them. `why --json` has their ids.
+      // clang-format off
+      {"rule.assigned-with-the-next-heartbeat", ""}, {"rule.assigned-with-the-next-heartbeat.consumer-protocol", ""},
+      {"rule.assignment-waits-for-wall-clock", ""}, {"rule.backlog-after-failover", ""},
+      {"rule.broker-session-restarted", ""}, {"rule.broker-session-restarted.zookeeper", ""},
+      {"rule.broker-starting", ""}, {"rule.broker-starting.zookeeper", ""}, {"rule.broker-unavailable", ""},
+      {"rule.busy-broker", ""}, {"rule.busy-broker.librdkafka", ""}, {"rule.busy-member-delays-reconciliation", ""},
+      {"rule.busy-member-holds-the-rebalance", ""}, {"rule.client-cut-off", ""}, {"rule.commit-for-each-record", ""},
+      {"rule.compression-time", ""}, {"rule.controller-down", ""}, {"rule.controller-down.zookeeper", ""},
+      {"rule.controller-election", ""}, {"rule.controller-loading", ""}, {"rule.controller-session", ""},
+      {"rule.dead-member-until-session-ends", ""}, {"rule.dead-member-until-session-ends.consumer-protocol", ""},
+      {"rule.far-away", ""}, {"rule.fetch-error-backoff", ""}, {"rule.fetch-waits-for-bytes", ""},
+      {"rule.fetch-waits-for-bytes.librdkafka", ""}, {"rule.few-records-per-poll", ""},
+      {"rule.follower-high-watermark", ""}, {"rule.follower-paused-at-a-new-leader", ""},
+      {"rule.former-controller", ""}, {"rule.full-links", ""}, {"rule.heard-with-the-next-heartbeat", ""},
+      {"rule.hot-key", ""}, {"rule.initial-rebalance-delay", ""}, {"rule.isr-waits-for-the-slowest", ""},
+      {"rule.latency-of-one-request", ""}, {"rule.latency-of-retries", ""}, {"rule.linger-for-a-full-batch", ""},
+      {"rule.listener-takes-long", ""}, {"rule.listener-takes-long.consumer-protocol", ""}, {"rule.lossy-link", ""},
+      {"rule.many-logs-to-load", ""}, {"rule.many-partitions", ""}, {"rule.member-slowed", ""},
+      {"rule.member-slowed.busy", ""}, {"rule.no-controller-majority", ""}, {"rule.no-page-cache", ""},
+      {"rule.no-zero-copy", ""}, {"rule.no-zookeeper-session", ""}, {"rule.not-polling", ""},
+      {"rule.not-yet-committed", ""}, {"rule.one-round-trip-at-a-time", ""},
+      {"rule.one-round-trip-at-a-time.librdkafka", ""}, {"rule.page-cache-miss", ""}, {"rule.partition-not-seen", ""},
+      {"rule.partition-not-seen.consumer-protocol", ""}, {"rule.paused-by-the-application", ""},
+      {"rule.pending-offsets", ""}, {"rule.prefetch-queue-full", ""}, {"rule.random-disk-access", ""},
+      {"rule.reader-came-late", ""}, {"rule.reader-too-slow", ""}, {"rule.recompression-time", ""},
+      {"rule.share-assignment-delay", ""}, {"rule.share-batch-held", ""}, {"rule.share-commit-wait", ""},
+      {"rule.share-dead-member", ""}, {"rule.share-group-too-slow", ""}, {"rule.share-lock-held", ""},
+      {"rule.share-lock-limit", ""}, {"rule.share-member-slowed", ""}, {"rule.slow-disk", ""},
+      {"rule.slow-on-the-way", ""}, {"rule.slow-record", ""}, {"rule.slow-record-blocks-commit", ""},
+      {"rule.small-fetches", ""}, {"rule.state-restore", ""}, {"rule.static-member-away", ""},
+      {"rule.sticky-partitioner", ""}, {"rule.sticky-partitioner-skew", ""}, {"rule.thin-link", ""},
+      {"rule.tls-encryption", ""}, {"rule.too-few-partitions", ""}, {"rule.transaction-markers", ""},
+      {"rule.two-step-hand-over", ""}, {"rule.uneven-assignment", ""}, {"rule.uneven-assignment.consumer-protocol", ""},
+      {"rule.waited-after-delivery", ""}, {"rule.worked-through-first", ""}, {"rule.zookeeper-unavailable", ""},
+      {"rule.isr-waits-for-the-slowest.zookeeper", ""},
+      // clang-format on
   };
   return kTemplates;
 }

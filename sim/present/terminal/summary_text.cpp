@@ -175,12 +175,19 @@ std::string expectations_text(const std::vector<Result>& variants, bool with_pas
   return text;
 }
 
-// The bottleneck and the thought experiments of each variant.
+bool has_fault(const Result& result) {
+  for (const StoryLine& line : result.story)
+    if (line.kind == StoryKind::fault) return true;
+  return false;
+}
+
+// The bottleneck and the thought experiments of each variant. After a fault, the bottleneck mostly shows the recovery.
 std::string load_text(const std::vector<Result>& variants, const TextOptions& options) {
   std::vector<std::pair<Message, std::vector<std::string>>> lines;  // with their variants
   for (const Result& result : variants) {
     Message bottleneck;
-    if (result.bottleneck) bottleneck = {"summary.bottleneck", {{"what", result.bottleneck->message}}};
+    if (result.bottleneck && (options.all_figures || !has_fault(result)))
+      bottleneck = {"summary.bottleneck", {{"what", result.bottleneck->message}}};
     for (const Message& line : {result.thought_experiments, bottleneck}) {
       if (!line) continue;
       std::size_t place = 0;

@@ -37,16 +37,6 @@ std::string distribution_label(const DistributionSpec& time) {
   return (time.kind == constant ? "" : time.kind == pareto ? "at least " : "about ") + first;
 }
 
-// Formats `scale` times the ratio with at most three decimals.
-std::string ratio_label(Ratio ratio, double scale) {
-  std::string text =
-      std::to_string(scale * static_cast<double>(ratio.numerator) / static_cast<double>(ratio.denominator));
-  text.resize(text.size() - 3);
-  text.erase(text.find_last_not_of('0') + 1);
-  if (text.back() == '.') text.pop_back();
-  return text;
-}
-
 std::string degradation_label(const verbs::Degrade& link) {
   std::vector<std::string> parts;
   if (link.loss.numerator > 0) parts.push_back(ratio_label(link.loss, 100) + " % packet loss");
@@ -179,6 +169,15 @@ std::string common_client_name(const View& view, const std::vector<HostIndex>& h
 }
 
 }  // namespace
+
+std::string ratio_label(Ratio ratio, double scale) {
+  std::string text =
+      std::to_string(scale * static_cast<double>(ratio.numerator) / static_cast<double>(ratio.denominator));
+  text.resize(text.size() - 3);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.back() == '.') text.pop_back();
+  return text;
+}
 
 std::string verb_name(const Entry& entry) { return std::string{entry.verb().name}; }
 

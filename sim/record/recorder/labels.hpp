@@ -11,6 +11,7 @@ namespace kafkasim::sim {
 class View;
 struct Entry;
 struct RateSpec;
+struct Ratio;
 
 /// The verb as scenario files write it.
 std::string verb_name(const Entry& entry);
@@ -22,6 +23,8 @@ std::string action_word(const View& view, const Entry& entry, const std::vector<
 std::string hosts_text(const View& view, const std::vector<HostIndex>& hosts);
 /// Formats a rate: "2,000/s". Empty if the rate is not a single number.
 std::string rate_text(const RateSpec& rate);
+/// Formats `scale` times the ratio with at most three decimals.
+std::string ratio_label(Ratio ratio, double scale);
 
 struct EntryLabel {
   std::string full, brief;  // `brief` is for narrow plots

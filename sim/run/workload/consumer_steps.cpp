@@ -226,8 +226,11 @@ void on_call_returned(World& world, Host& host, const CallReturned& returned) {
   driver->step = has_work(*driver) ? Step::idle : Step::waiting;
   const bool promised = driver->member.pipeline.on() && driver->member.commit == CommitMode::before;  // at most once
   // The commit of a share consumer returns its errors and does not throw them.
+  // A member that keeps its partitions also keeps its positions, so it would never get the rest of the poll again.
+  const bool keeps_partitions = returned.error == ErrorCode::REBALANCE_IN_PROGRESS || is_call_timeout(returned.error) ||
+                                returned.exception == exception_name(ErrorCode::REBALANCE_IN_PROGRESS);
   if (returned.error != ErrorCode::NONE && !driver->member.share &&
-      (promised || driver->member.commits_between_records())) {
+      (promised || (driver->member.commits_between_records() && !keeps_partitions))) {
     driver->to_process.clear();  // CommitFailedException leaves the loop over this poll's records
     driver->done_of_front = 0;
     if (driver->member.one_by_one()) drop_work(world, *driver);

@@ -142,7 +142,7 @@ std::string redacted_set(const std::string& set) {
   const std::size_t equals = set.find('=');
   if (equals == std::string::npos) return set;
   const std::string path = set.substr(0, equals);
-  if (hides_value(path)) return path;
+  if (hides_value(path) && !set.ends_with("=null")) return path;
   Diagnostics ignored;
   Node value = parse_yaml("", std::string_view{set}.substr(equals + 1), ignored);
   return redact_values(value) ? path + "=" + yaml_text(value, YamlStyle::one_line) : set;

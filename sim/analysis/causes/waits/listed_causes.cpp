@@ -137,7 +137,9 @@ Message rejection(const FactIndex& index, HostIndex producer, TopicPartition tp,
     for (const FailureFact& failure : index.facts.failures)
       if (failure.host == producer && failure.broker_error == error && failure.stamp.at <= during.end &&
           failure.last >= during.begin && std::count(failure.partitions.begin(), failure.partitions.end(), tp) > 0)
-        return {"cause.rejected", {{"error", name(error)}}};
+        return {
+            "cause.rejected",
+            {{"error", name(error)}, {"at", failure.stamp.at > later(during.begin, 5s) ? failure.stamp.at : kNever}}};
   return {};
 }
 
@@ -174,12 +176,14 @@ ListedCause offline_partition(Chain chain) {
 // --- Brokers and controllers
 
 // The time at which a controller began the session of a broker again, after the broker had failed. kNever without one.
-Instant session_restart(Chain chain, Instant failure, const DecisionFact& expiry) {
+Instant session_restart(Chain chain, Instant failure, Instant removal) {
   const ControlFacts& control = chain.analyzer.index.control();
   Instant restart = control.zookeeper ? control.zookeeper_recovered : kStart;
   for (const ControlOutage& outage : control.outages)
     if (!control.zookeeper && outage.end.at <= chain.at) restart = outage.end.at;
-  const bool has_whole_session = expiry.stamp.at - restart >= Duration{expiry.decided.limit} - 100ms;
+  const BrokerConfig& config = chain.analyzer.index.view.scenario().cluster.config;
+  const Duration session = control.zookeeper ? config.zookeeper_session_timeout : config.broker_session_timeout;
+  const bool has_whole_session = removal - restart >= session - 100ms;
   return restart > failure && restart <= chain.at && has_whole_session ? restart : kNever;
 }
 
@@ -199,23 +203,28 @@ ListedCause missing_controller(Chain chain) {
 ListedCause failed_leader(Chain chain) {
   const FactIndex& index = chain.analyzer.index;
   const Wait* wait = chain.find(WaitKind::failover);
-  if (wait == nullptr || chain.fault == nullptr || !is_host_outage(chain.fault->kind) || chain.fault->cause) return {};
+  if (wait == nullptr || chain.fault == nullptr || !is_host_outage(chain.fault->kind)) return {};
+  // A failed restart continues the outage before it.
+  const Impairment& fault = chain.fault->cause ? index.facts.impairments[*chain.fault->cause] : *chain.fault;
+  if (!is_host_outage(fault.kind) || fault.host != chain.fault->host) return {};
   if (ListedCause single = only_replica(index, wait->partition, chain.at); single.step) return single;
-  const Impairment& fault = *chain.fault;
   const MessageArgument host{"host", index.name(wait->host)};
   const PartitionFact* removal = removal_of(chain, wait->partition, wait->host, true);
   if (removal != nullptr && removal->stamp.at < fault.begin.at) return {};
   const DecisionId expiry = removal == nullptr ? std::nullopt
                                                : chain.decision(wait->host, {Decision::broker_session_expired},
                                                                 removal->stamp.at - 1s, removal->stamp.at);
-  if (removal == nullptr || (removal->stamp.at > fault.end.at && !ends_process(fault.kind) && !expiry))
-    return worded(about(index, "cause.leader-kept", wait->partition,
-                        {host, {"condition", condition(fault)}, {"from", fault.begin.at}, {"to", fault.end.at}}),
-                  wait->partition);
-  if (const Instant restart = expiry ? session_restart(chain, fault.begin.at, index.facts.decisions[*expiry]) : kNever;
+  if (const Instant restart = removal != nullptr && (expiry || ends_process(fault.kind))
+                                  ? session_restart(chain, fault.begin.at, removal->stamp.at)
+                                  : kNever;
       restart != kNever)
     return worded(about(index, index.mode_id("cause.new-session"), wait->partition,
                         {host, {"restart", restart}, {"at", removal->stamp.at}}),
+                  wait->partition);
+  if (chain.fault->cause) return {};
+  if (removal == nullptr || (removal->stamp.at > fault.end.at && !ends_process(fault.kind) && !expiry))
+    return worded(about(index, "cause.leader-kept", wait->partition,
+                        {host, {"condition", condition(fault)}, {"from", fault.begin.at}, {"to", fault.end.at}}),
                   wait->partition);
   const bool restarts = ends_process(fault.kind) && later(fault.end.at, 500ms) < removal->stamp.at;
   return worded(about(index, "cause.leader", wait->partition,
@@ -284,7 +293,18 @@ ListedCause former_leader(Chain chain) {
 
 // --- Members
 
-// A dynamic member gets a new id when it restarts.
+// The last time in a period at which a new coordinator began the session of a member again. kNever without one.
+Instant session_renewal(const FactIndex& index, HostIndex member, Stamp from, Instant to) {
+  const std::int32_t group = index.host_fact(member).spec;
+  Instant renewal = kNever;
+  if (index.group_spec(group).share()) return renewal;
+  for (const LeaderTerm& term :
+       index.partition_facts(index.facts.groups[static_cast<std::size_t>(group)].offsets_partition).terms)
+    if (term.stamp > from && term.stamp.at < to) renewal = term.stamp.at;
+  return renewal;
+}
+
+// A dynamic member gets a new id when it restarts. A static one stays in the group even after a clean shutdown.
 ListedCause removed_member(Chain chain, HostIndex member, const DecisionFact& removal, bool is_dynamic) {
   const FactIndex& index = chain.analyzer.index;
   const Impairment& fault = *chain.fault;
@@ -295,11 +315,9 @@ ListedCause removed_member(Chain chain, HostIndex member, const DecisionFact& re
                                    {{"condition", condition(fault, "cause.from-coordinator")},
                                     {"expiry", expires ? Message{"cause.expiry"} : Message{}}}};
   sentence.set({"host", index.name(member)}).set({"at", removal.stamp.at});
-  // A new coordinator begins each session again.
-  if (const std::int32_t group = index.host_fact(member).spec; !index.group_spec(group).share() && expires)
-    for (const LeaderTerm& term :
-         index.partition_facts(index.facts.groups[static_cast<std::size_t>(group)].offsets_partition).terms)
-      if (term.stamp > fault.begin && term.stamp < removal.stamp) sentence.set({"renewed", term.stamp.at});
+  if (expires) sentence.set({"renewed", session_renewal(index, member, fault.begin, removal.stamp.at)});
+  if (chain.find(WaitKind::static_session) != nullptr && fault.kind == ImpairmentKind::shut_down)
+    sentence.set({"static", Message{"cause.static"}});
   return worded(std::move(sentence));
 }
 
@@ -316,10 +334,11 @@ ListedCause member_session(Chain chain) {
               ? chain.decision(fault->host, {Decision::member_session_expired}, fault->end.at, chain.until)
               : std::nullopt)
     return removed_member(chain, fault->host, index.facts.decisions[*expiry], true);
-  // An isolated owner waits for its brokers, but the expiry of its session ends the wait.
+  // An isolated owner waits for its brokers. The expiry of its session ends that wait if another member can take over.
   const Wait* request = cut_request(chain);
-  const bool is_isolated_owner =
-      session == nullptr && request != nullptr && index.host_fact(request->host).kind == HostFact::Kind::consumer;
+  const bool is_isolated_owner = session == nullptr && request != nullptr &&
+                                 index.host_fact(request->host).kind == HostFact::Kind::consumer &&
+                                 chain.until < fault->end.at;
   if (session == nullptr && !is_isolated_owner) return {};
   const HostIndex member = session != nullptr ? session->host : request->host;
   const DecisionId removal =
@@ -333,7 +352,8 @@ ListedCause member_session(Chain chain) {
                  {{"host", index.name(member)},
                   {"condition", condition(*fault, "cause.from-coordinator")},
                   {"from", fault->begin.at},
-                  {"to", fault->end.at}}});
+                  {"to", fault->end.at},
+                  {"renewed", session_renewal(index, member, fault->begin, fault->end.at)}}});
 }
 
 ListedCause missed_poll(Chain chain) {
@@ -489,6 +509,7 @@ ListedCause listed_cause(const ChainFacts& facts) {
   for (const auto cause_in : listed_causes::kList) {
     ListedCause cause = cause_in(facts);
     cause.is_of_one_host = cause_in == listed_causes::failed_leader;
+    cause.is_plain_fault = cause_in == listed_causes::plain_fault;
     if (cause.kind != ListedCause::Kind::none) return cause;
   }
   return {};

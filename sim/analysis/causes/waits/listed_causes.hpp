@@ -20,6 +20,7 @@ struct ListedCause {
   TopicPartition partition{};  // that the sentence is about
   const Wait* state = nullptr;
   bool is_of_one_host = false;  // the sentence cannot name a further host
+  bool is_plain_fault = false;  // the sentence states only a fault
 };
 
 ListedCause listed_cause(const ChainFacts& facts);

@@ -20,7 +20,7 @@ struct Share {
   Kind kind = Kind::none;
   FindingStep step{};
   const Wait* state = nullptr;
-  bool has_fault = false;
+  bool has_fault = false, is_plain_fault = false;
   Duration time{};
   std::vector<std::size_t> samples{};  // in Explanation::samples, ascending
 
@@ -32,6 +32,14 @@ struct Share {
 };
 
 bool is_longer(const Share& a, const Share& b) { return a.time > b.time; }
+
+// Whether the sentence of `cause` has the host and the condition that `fault` states.
+bool includes_fault(const Message& cause, const Message& fault) {
+  for (const char* name : {"host", "condition"})
+    if (cause.find(name) == nullptr || fault.find(name) == nullptr || !(*cause.find(name) == *fault.find(name)))
+      return false;
+  return true;
+}
 
 bool is_slower(const Wait& trip, const Wait& other) {
   return trip.kind == WaitKind::network && (other.kind != WaitKind::network || trip.limit > other.limit);
@@ -203,6 +211,10 @@ class CauseShares {
     std::vector<bool> is_covered(samples_.size());
     for (const Share& share : shares_) {
       if (10 * share.time < total_) break;
+      if (is_part_of_another(share)) {
+        for (const std::size_t sample : share.samples) is_covered[sample] = true;
+        continue;
+      }
       FindingStep step = share.kind == Kind::none || causes.size() == kMostCauses ? FindingStep{} : sentence_of(share);
       // If two faults contribute, the text names both or neither.
       if (!step && share.has_fault && 4 * uncovered(share, is_covered) >= total_) return {};
@@ -220,6 +232,15 @@ class CauseShares {
     ListedCause cause;
     const Impairment* fault = nullptr;
   };
+
+  // A fault alone adds nothing to a cause that states this fault and its effect.
+  bool is_part_of_another(const Share& share) const {
+    for (const Share& other : shares_)
+      if (share.is_plain_fault && !other.is_plain_fault && 10 * other.time >= total_ &&
+          includes_fault(other.step.clause, share.step.clause))
+        return true;
+    return false;
+  }
 
   void read(std::size_t number) {
     const WaitSample& sample = samples_[number];
@@ -270,7 +291,8 @@ class CauseShares {
                                                         : share.step.absorb(cause.step);
       if (is_same) return share;
     }
-    return shares_.emplace_back(Share{cause.kind, cause.step, cause.state, chain.fault != nullptr});
+    return shares_.emplace_back(
+        Share{cause.kind, cause.step, cause.state, chain.fault != nullptr, cause.is_plain_fault});
   }
 
   // A member whose listener is still running looks as if it waited for its heartbeat. The history tells them apart.
@@ -301,6 +323,8 @@ class CauseShares {
     parts_.emplace_back(Share{.step = part}).count(number, samples_[number].time);
   }
 
+  Instant time_of(std::size_t sample) const { return analyzer_.facts.waits.samples[samples_[sample].sample].at; }
+
   Duration uncovered(const Share& share, const std::vector<bool>& is_covered) const {
     Duration time{};
     for (const std::size_t sample : share.samples) time += is_covered[sample] ? Duration{} : samples_[sample].time;
@@ -329,21 +353,32 @@ class CauseShares {
     if (share.kind == Kind::round_trip) return round_trips(*share.state);
     if (share.kind == Kind::busy_member) {
       if (FindingStep rates = rates_of(index, finding_.explanation)) return rates;
+      if (FindingStep slow =
+              slow_activity(index, share.state->host, time_of(share.samples.front()), time_of(share.samples.back())))
+        return slow;
       Message sentence{"cause.busy", {{"host", index.name(share.state->host)}}};
-      if (share.state->limit > 0 && share.state->observed == 0) sentence.set({"each", Duration{share.state->limit}});
+      const bool has_slow_records = index.view.slow_records().consumers.contains(share.state->host);
+      if (share.state->limit > 0 && share.state->observed == 0 && !has_slow_records)
+        sentence.set({"each", Duration{share.state->limit}});
       if (share.has_fault) sentence.set({"slowed", Message{"cause.slowed"}});
       return sentence;
     }
     stable_order(parts_, is_longer);
     std::vector<Message> parts;
-    for (const Share& part : parts_)
-      if (const Duration unit = part.time < 1s ? Duration{10ms} : Duration{100ms}; 10 * part.time >= total_)
-        parts.push_back({"cause.part", {{"time", (part.time + unit / 2) / unit * unit}, {"what", part.step.clause}}});
+    // Members can be busy at the same time. Each part has only the time that no longer part has.
+    std::vector<bool> is_told(samples_.size());
+    for (const Share& part : parts_) {
+      const Duration time = uncovered(part, is_told), unit = time < 1s ? Duration{10ms} : Duration{100ms};
+      if (10 * time < total_) continue;
+      parts.push_back({"cause.part", {{"time", (time + unit / 2) / unit * unit}, {"what", part.step.clause}}});
+      for (const std::size_t sample : part.samples) is_told[sample] = true;
+    }
     if (parts.empty()) return {};
     std::int64_t rebalances = 0;
     if (const GroupHistory* group = index.view.history().group(finding_.client))
       for (const Rebalance& rebalance : group->rebalances)
         rebalances += rebalance.begin < finding_.to && rebalance.end > finding_.from ? 1 : 0;
+    if (rebalances == 0) return {"cause.handover", {{"parts", parts}}};  // a static member returns without one
     return {"cause.rebalance", {{"parts", parts}, {"count", std::clamp<std::int64_t>(rebalances, 1, 2)}}};
   }
 

@@ -1,5 +1,4 @@
-// Classifies a chain of waits. The cause selects the general rule that `why` prints and the changes that it tries. It
-// is no claim about the run.
+// Classifies a chain of waits. The cause selects the changes that `why` tries. It is no claim about the run.
 #include <algorithm>
 
 #include "sim/analysis/causes/waits/chain_facts.hpp"

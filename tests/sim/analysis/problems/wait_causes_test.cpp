@@ -83,11 +83,25 @@ const Case kCases[] = {
     {"a member restarts",
      kTwoMembers + "consumers: { g: { topics: [t], members: 2, config: { session.timeout.ms: 15000 } } }\n"
                    "timeline: [{ at: 5s, crash: g/1, for: 2s }]",
-     Figure::pause, "cause.new-member-id g/1"},
+     Figure::pause, "cause.new-member-id g/1; problem.later-pauses"},
     {"a member leaves",
      kTwoMembers + "consumers: { g: { topics: [t], members: 2, on.assigned: 4s } }\n"
                    "timeline: [{ at: 15s, shutdown: g/1 }]",
      Figure::pause, "cause.rebalance"},
+    {"a broker restarts while the controller is down",
+     "timeline: [{ at: 2s, crash: controller, for: 12s }, { at: 5s, crash: broker 1, for: 3s }]", Figure::outage,
+     "cause.no-controller; cause.new-session 1 t-0"},
+    {"the only replica loses power, which needs one sentence",
+     "topics: { t: { assignment: [[1]] } }\ntimeline: [{ at: 5s, power_loss: broker 1, for: 15s }]", Figure::outage,
+     "cause.only-replica 1 t-0"},
+    {"a join stops the partitions of the other members too",
+     kTwoMembers + "consumers: { g: { topics: [t], members: 2, config: { session.timeout.ms: 20000 } } }\n"
+                   "timeline: [{ at: 5s, crash: g/1 }, { at: 8s, join: g }]",
+     Figure::pause, "cause.member g/1; problem.later-pauses"},
+    {"a static member returns without a rebalance",
+     kTwoMembers + "consumers: { g: { topics: [t], members: 2, static: true, on.assigned: 4s } }\n"
+                   "timeline: [{ at: 15s, restart: g/1, down: 100ms }]",
+     Figure::pause, "cause.handover"},
     {"both members are too slow", kTwoMembers + "consumers: { g: { topics: [t], members: 2, process: 200ms } }",
      Figure::max_end_to_end, "cause.overload g/1 g/2"},
     {"the delivery only follows the outage",
@@ -101,6 +115,16 @@ TEST_CASE("a wait has the causes of the closed list", "[causes]") {
     CHECK(causes_of(result, row.figure) == row.causes);
     CHECK(result.failed_claims.empty());
   }
+}
+
+TEST_CASE("a commit that fails during a cooperative rebalance skips no record", "[causes]") {
+  const Result result = run_with(
+      "topics: { t: { partitions: 8 } }\nproducers: { p: { topic: t, rate: 300/s } }\n"
+      "consumers: { g: { topics: [t], members: 4, process: 4ms, commit: sync.record,\n"
+      "                  config: { partition.assignment.strategy: CooperativeStickyAssignor } } }\n"
+      "timeline: [{ at: 10s, join: g }]\n"
+      "expect: [errors(g) > 0, processed(g) == 12000]")[0];
+  CHECK(result.holds());
 }
 
 TEST_CASE("variants share the entry of a wait, and so do its repeats", "[causes]") {
