@@ -1,6 +1,6 @@
 """Checks the length of summaries at 100 columns. The program must be on the PATH.
 
-The median is that of every fifth scenario in causes.txt. A lesson also prints its question and its answer.
+The median is that of all lessons, without their question and answer. The first lesson counts with both.
 
 Exit status: 0 within the limits, 1 too long.
 """
@@ -11,7 +11,6 @@ import re
 import statistics
 import subprocess
 import sys
-import tempfile
 import termios
 from pathlib import Path
 
@@ -21,10 +20,10 @@ MAX_FIRST_LESSON = 45
 README_LESSON = "acks-and-a-leader-crash"  # scenarios/run starts with it
 
 
-def summary_length(scenario: str) -> int:
+def summary(scenario: str) -> str:
     screen, terminal = os.openpty()
     termios.tcsetwinsize(terminal, (24, 100))
-    with subprocess.Popen(["kafkasim", "run", scenario], stdout=terminal) as process:
+    with subprocess.Popen(["kafkasim", "run", scenario], stdout=terminal, env=os.environ | {"NO_COLOR": "1"}) as process:
         os.close(terminal)
         output = b""
         with contextlib.suppress(OSError):  # Linux reports the end of the output as an error
@@ -33,26 +32,19 @@ def summary_length(scenario: str) -> int:
     os.close(screen)
     if process.returncode > 1:  # 1 is a failed expectation
         raise subprocess.CalledProcessError(process.returncode, process.args)
-    return output.count(b"\n")
+    return output.decode().replace("\r", "")
 
 
-def median_length() -> float:
-    text = (ROOT / "tests/sim/analysis/causes/causes.txt").read_text()
-    cases = re.split(r"^=== .*\n", text, flags=re.MULTILINE)[1::5]
-    with tempfile.TemporaryDirectory() as folder:
-        file = Path(folder) / "s.yaml"
-        lengths = []
-        for case in cases:
-            file.write_text(case.split("\n--- ")[0])
-            lengths.append(summary_length(str(file)))
-    return statistics.median(lengths)
+def length_without_teaching(lesson: str) -> int:
+    below_question = summary(lesson).split("\n\n", 1)[1]
+    return 2 + re.sub(r"^  Answer: .*?\n\n", "", below_question, flags=re.DOTALL | re.MULTILINE).count("\n")
 
 
 def main() -> int:
     chapters = (ROOT / "scenarios/chapters.txt").read_text().splitlines()
-    first = next(line for line in chapters if line and not line.startswith(("#", "[", "level:")))
-    limits = [("the median", median_length(), MAX_MEDIAN),
-              *((lesson, summary_length(lesson), MAX_FIRST_LESSON) for lesson in (first, README_LESSON))]
+    lessons = [line for line in chapters if line and not line.startswith(("#", "[", "level:"))]
+    limits = [("the median", statistics.median(map(length_without_teaching, lessons)), MAX_MEDIAN),
+              *((lesson, summary(lesson).count("\n"), MAX_FIRST_LESSON) for lesson in (lessons[0], README_LESSON))]
     for name, length, limit in limits:
         print(f"{'failure: ' if length > limit else ''}{name} has {length:g} lines, and may have {limit}")
     return 1 if any(length > limit for _, length, limit in limits) else 0
