@@ -246,7 +246,8 @@ bool was_busy(In in) {
   for (const Wait& wait : in.run.facts.waits.waits)
     if (wait.kind == WaitKind::processing && wait.host == process(in) &&
         (in.clause.find("each") == nullptr || wait.limit == number(in.clause, "each")))
-      return true;
+      return in.clause.find("commits") == nullptr ||
+             in.run.view.consumer_driver(wait.host)->member.commits_between_records();
   return false;
 }
 

@@ -101,10 +101,20 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   if (problem.figure != Figure::outage && problem.figure != Figure::pause && problem.figure != Figure::delivery_gap)
     return;
   // The finding of a rebalance has only its longest pauses.
+  // A pause without a rebalance, such as that of a static member, can have no finding at all.
   if (const GroupFigures* group = find_figures(result.groups, problem.client);
-      group != nullptr && has_repeats && problem.figure == Figure::pause)
+      group != nullptr && problem.figure == Figure::pause) {
+    const StartUpFigures* start_up = find_figures(result.start_ups, problem.client);
+    const Instant started = start_up != nullptr && start_up->is_separate() ? start_up->end : kStart;
     for (const ListedPause& pause : group->pauses)
-      if (shared_time(pause.span, period) >= 1s) partitions.insert(pause.partition);
+      if (problem.short_parts.size() == 1 && 2 * (pause.span.end - pause.span.begin).count() >= episode.amount &&
+          shared_time(pause.span, period) < Duration{} && pause.span.begin >= started) {
+        has_repeats = true;
+        period = envelope({period, pause.span});
+      }
+    for (const ListedPause& pause : group->pauses)
+      if (has_repeats && shared_time(pause.span, period) >= 1s) partitions.insert(pause.partition);
+  }
   // Only some partitions have the longest pause if an eager rebalance or another fault stops the others later.
   if (longest.symptom.find("later") != nullptr && !has_repeats && episode.reasons.size() == 1 &&
       Duration{longest.amount} >= 10s)

@@ -139,8 +139,9 @@ void RecordTracer::on(const World& world, HostIndex host_index, const LogAppende
 void RecordTracer::on(const World& world, HostIndex host_index, const LogTruncated& note) {
   const auto stored = stored_.find(host_index);
   if (note.partition != partition_ || stored == stored_.end() || stored->second < note.to.value()) return;
+  const bool was_in_log = stored->second < note.from.value();  // otherwise the disk has lost it earlier
   stored_.erase(stored);
-  add({"journey.truncated", {{"broker", host_name(world, host_index)}}});
+  if (was_in_log) add({"journey.truncated", {{"broker", host_name(world, host_index)}}});
 }
 
 // Whether the broker's log still has the record. A disk can lose writes, and the offset may hold another record by now.

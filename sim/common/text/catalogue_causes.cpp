@@ -16,6 +16,7 @@ constexpr Template kCauseTemplates[] = {
     {"cause.txn-coordinator", "the transaction coordinator"},
     {"cause.expiry", "its session expired at"},
     {"cause.static", "as a static member"},
+    {"cause.commits-each", "and waited for a commit after each one"},
     {"cause.slowed", "during the slowdown"},
 
     {"cause.leader", "{host} was {condition}, but stayed the leader of {partition}[ ({role})] until [{expiry} ]{at}"},
@@ -68,7 +69,7 @@ constexpr Template kCauseTemplates[] = {
     {"cause.long-record", "{host} needed {time} for one record, more than max.poll.interval.ms = {limit}"},
     {"cause.long-poll",
      "{host} needed more than max.poll.interval.ms = {limit} for the records of one poll()[, at {each} each]"},
-    {"cause.rebalance", "the {count?rebalance|rebalances} waited about {parts}", "parts | count"},
+    {"cause.rebalance", "in the {count?rebalance|rebalances}, the partitions waited about {parts}", "parts | count"},
     {"cause.handover", "the partitions waited about {parts}", "parts"},
     {"cause.part", "{time} for {what}"},
     {"cause.part.heartbeat", "the next heartbeat (every {interval})"},
@@ -81,7 +82,7 @@ constexpr Template kCauseTemplates[] = {
      "{slowed}], "
      "and {member?got|each got} {least}[ to {most}][ from {partitions} partitions]"
      "[ (the hot partition {hot} got {share} % of all records)]"},
-    {"cause.busy", "{host} was processing earlier records[, at {each} each][ {slowed}]"},
+    {"cause.busy", "{host} was processing earlier records[, at {each} each][ {slowed}][, {commits}]"},
 
     {"cause.transaction",
      "an open transaction of {host}[, which was {condition},] held back {partition}[ ({role})] from read_committed "

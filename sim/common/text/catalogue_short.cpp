@@ -52,6 +52,7 @@ constexpr Template kShortTemplates[] = {
     {"short.impairment.messages-dropped", "the network dropped messages[ to or from {host}]", "host"},
     {"short.impairment.slow-link", "the link of {host}[ to {peers}] was slow", "host peers"},
     {"short.impairment.lossy-link", "the link of {host}[ to {peers}] lost packets", "host peers"},
+    {"short.example", "for example, {cause}"},
     {"short.fault", "{host} {verb}", "host verb"},
     {"short.before-commit", "{host#consumer} {verb} before {host?it|they} had committed their offsets", "host verb"},
     {"short.before-processing", "{host#consumer} {verb} before {host?it|they} had processed them", "host verb"},

@@ -68,12 +68,12 @@ std::span<const Template> why_templates() {
       {"why.awaits",
        "Producer {name} waits for each acknowledgement, with at most {count:record} in flight, so the latency limits "
        "its throughput.[ It writes about {rate} records/s.]"},
-      {"why.without-effect",
-       "{count} {count?change helps|changes help} little or not at all (--all lists {count?it|them})"},
+      {"why.without-effect", "{count} {count?change does|changes do} not fix it (--all lists {count?it|them})"},
       {"why.other-without-effect",
-       "{count} other {count?change helps|changes help} little or not at all (--all lists {count?it|them})"},
+       "{count} other {count?change does|changes do} not fix it (--all lists {count?it|them})"},
       {"why.further-gains",
-       "{count} more {count?change helps|changes help} at least in part[, and {others} little or not at all] (--all "
+       "{count} more {count?change helps|changes help} at least in part[, and {others} {others?does|do} not fix it] "
+       "(--all "
        "lists every change)"},
       {"why.other-problems", "Also in this run: {subjects}. Add {subjects?that|a} name to the command to see why."},
       {"why.focused",

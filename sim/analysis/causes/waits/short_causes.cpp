@@ -360,6 +360,8 @@ class CauseShares {
       const bool has_slow_records = index.view.slow_records().consumers.contains(share.state->host);
       if (share.state->limit > 0 && share.state->observed == 0 && !has_slow_records)
         sentence.set({"each", Duration{share.state->limit}});
+      if (index.view.consumer_driver(share.state->host)->member.commits_between_records())
+        sentence.set({"commits", Message{"cause.commits-each"}});
       if (share.has_fault) sentence.set({"slowed", Message{"cause.slowed"}});
       return sentence;
     }

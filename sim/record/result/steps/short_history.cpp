@@ -58,7 +58,8 @@ class ShortHistory {
     const bool is_timeout = (finding_.kind == SymptomKind::failed || finding_.kind == SymptomKind::errors) &&
                             explanation_.find(StepKind::outcome) == nullptr;
     for (const FindingStep& cause : finding_.causes)
-      if (is_timeout || finding_.causes.size() == 1) add(cause.clause, is_timeout ? Priority::cause : Priority::fact);
+      if (is_timeout || finding_.causes.size() == 1)
+        add(for_all_partitions(cause.clause), is_timeout ? Priority::cause : Priority::fact);
     // A step takes the others that it can tell, before they get their own sentences.
     std::vector<std::vector<Sentence>> by_step;
     for (const FindingStep& step : explanation_.steps) by_step.push_back(sentences_of(step));
@@ -80,6 +81,13 @@ class ShortHistory {
  private:
   void add(const Message& message, Priority priority) {
     if (message && priority != Priority::none) sentences_.push_back({message, priority});
+  }
+
+  // The causes are those of one wait. The records of other partitions can have waited for something else.
+  Message for_all_partitions(const Message& cause) const {
+    const MessageArgument* named = cause.find("partition");
+    const bool has_others = named != nullptr && named->names.size() < finding_.partition_names.size();
+    return has_others && finding_.causes.size() == 1 ? Message{"short.example", {{"cause", cause}}} : cause;
   }
 
   // Among equals, the first and the last sentence remain: how the history begins, and how it ends.

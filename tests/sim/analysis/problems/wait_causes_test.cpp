@@ -127,6 +127,15 @@ TEST_CASE("a commit that fails during a cooperative rebalance skips no record", 
   CHECK(result.holds());
 }
 
+TEST_CASE("the pause of a rolling restart of static members counts all partitions", "[causes]") {
+  const Result result = run_with(
+      "topics: { t: { partitions: 3 } }\nconsumers: { g: { topics: [t], members: 3, static: true } }\n"
+      "timeline: [{ at: 5s, restart: g, one_by_one: true, down: 4s, between: 3s }]")[0];
+  const Problem& pause = result.problems.at(0);
+  REQUIRE(pause.figure == Figure::pause);
+  CHECK(pause.statement.find("count")->number == 3);
+}
+
 TEST_CASE("variants share the entry of a wait, and so do its repeats", "[causes]") {
   const std::vector<ResultEntry> entries =
       result_entries(run_with("timeline: [{ every: 10s, freeze: broker 1, for: 2s }]\n"
