@@ -23,7 +23,8 @@ README_LESSON = "acks-and-a-leader-crash"  # scenarios/run starts with it
 def summary(scenario: str) -> str:
     screen, terminal = os.openpty()
     termios.tcsetwinsize(terminal, (24, 100))
-    with subprocess.Popen(["kafkasim", "run", scenario], stdout=terminal, env=os.environ | {"NO_COLOR": "1"}) as process:
+    environment = os.environ | {"NO_COLOR": "1"}
+    with subprocess.Popen(["kafkasim", "run", scenario], stdout=terminal, env=environment) as process:
         os.close(terminal)
         output = b""
         with contextlib.suppress(OSError):  # Linux reports the end of the output as an error
