@@ -55,4 +55,3 @@ ask:
 show:
   - write outage, manual assignment, 2 replicas in the failed rack: gap(ph, hand-1)
   - write outage, rack-aware assignment by Kafka: gap(pp)
-plots: [latency, waiting]

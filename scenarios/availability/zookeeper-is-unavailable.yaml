@@ -28,7 +28,6 @@ expect:
 show:
   - records acknowledged before the leader crashes: acked(shop) at kill
   - time until the failover: elapsed(kill, leader(orders-0) == 3)
-plots: [latency, waiting]
 ask:
   - question: Two of three ZooKeeper servers have been down for 20 s. What has a producer noticed so far?
     until: kill

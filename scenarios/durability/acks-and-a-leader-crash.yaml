@@ -6,7 +6,7 @@ name: A leader crash loses acknowledged records with acks=0 and acks=1, not with
 about: |
   acks=0 waits for no response, acks=1 for the leader, and acks=all for all in-sync replicas. acks=all never
   acknowledged the records that the frozen followers lacked, so the producer retries them and loses none. That costs
-  under 1 ms before the fault, and 2 s more of write outage. acks=1 turns idempotence off, so a retry can reorder
+  under 1 ms before the fault, and 2 s more of write outage. acks=1 turns idempotence off, so a retry reorders 44
   records. The records of the outage arrive together, which causes the lag and the longest time until processing. The
   committed lag is higher, because the group commits only every 5 s.
 start: warm
@@ -35,7 +35,6 @@ expect:
   - acks-0: lost(checkout) < 5000
   - acks-1: gap(checkout) < elapsed(pause, leader(orders-0) == 2)
   - acks-all: gap(checkout) > elapsed(pause, leader(orders-0) == 2)
-plots: [end-to-end, waiting]
 ask:
   - question: >-
       The followers stall, and the leader crashes 2 s later. What happens to the records that were acknowledged with

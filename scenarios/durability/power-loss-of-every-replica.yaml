@@ -26,7 +26,6 @@ expect:
   - flush-each: lost(p) == 0
   - identical(t)
   - page-cache: lost(p) between 3900 and 4100  # 20 s at 200 records/s
-plots: [latency, waiting]
 ask:
   - question: >-
       A topic has three replicas and min.insync.replicas=2, and the producer uses acks=all. All brokers lose power at

@@ -30,7 +30,6 @@ expect:
   - six-and-6-partitions: unread(billing) < 500
 show:
   - records processed: processed(billing)
-plots: [waiting]
 ask:
   - question: >-
       Three consumers read three partitions and fall behind. You start three more. How much does the group process now?

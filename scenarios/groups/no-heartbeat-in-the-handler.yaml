@@ -33,7 +33,6 @@ expect:
   - session-30s: [rebalances(workers) == 0, redelivered(workers) == 0, lag(workers) < 10]
 show:
   - lag of the slow record's partition: lag(workers, jobs-0)
-plots: [end-to-end, waiting]
 ask:
   - question: >-
       Two KafkaJS consumers have a session timeout of 10 s. One record takes 15 s to process, and the handler does not

@@ -35,7 +35,6 @@ variants:
   close: { consumers.billing.on.failure.then: close }
 show:
   - unread records at the end: unread(billing)
-plots: [waiting]
 expect:
   - retry: [members(billing) == 0, unread(billing) > 5000]
   - poll-on: [members(billing) == 3, "lag(billing, orders-0) < 100", "lag(billing, orders-1) > 3000"]

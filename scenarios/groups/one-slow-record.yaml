@@ -37,7 +37,6 @@ show:
   - max lag, partition of the slow record: max(lag(billing, orders-0))
   - max lag, other partition of that consumer: max(lag(billing, orders-1))
   - max lag, partition of the other consumer: max(lag(billing, orders-2))
-plots: [end-to-end, waiting]
 ask:
   - question: >-
       Two consumers read two partitions each, without worker threads. One record takes 20 s to process. Which partitions

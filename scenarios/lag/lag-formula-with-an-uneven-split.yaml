@@ -35,7 +35,6 @@ show:
   - partitions of the busiest consumer: count(assignment(g/1))
   - unread in the first partition (busiest consumer): position_lag(g, t-0)
   - unread in the last partition (least busy consumer): position_lag(g, t-11)
-plots: [waiting]
 ask:
   - question: >-
       A topic with 12 partitions receives 720 records/s. Eight consumers can each process 100 records/s. What is the lag

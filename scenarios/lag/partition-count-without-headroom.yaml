@@ -34,7 +34,6 @@ expect:
   - ten: ["partition_share(p, t-8) between 11.65 and 11.75", "partition_share(p, t-9) between 7.65 and 7.75"]
   - twelve: partition_share(p, t-10) between 10.45 and 10.55
   - fifteen: partition_share(p, t-2) between 7.75 and 7.85
-plots: [waiting]
 ask:
   - question: >-
       1,000 equally active users send 1,000 records/s in total, keyed by user. A consumer can process 100 records/s, so

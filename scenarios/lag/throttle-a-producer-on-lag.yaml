@@ -36,7 +36,6 @@ show:
   - committed lag at the end: lag(billing)
   - longest time that send() blocked: blocked(checkout, max)
   - records not sent because send() blocked: not_taken(checkout)
-plots: [waiting]
 ask:
   - question: >-
       A producer sends twice as fast as the only consumer processes. The cluster has no quotas. What happens to the

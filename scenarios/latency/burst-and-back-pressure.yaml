@@ -53,5 +53,4 @@ show:
   - longest time that send() blocks: blocked(p, max)
   - max produce latency: latency(p, max)
   - failed records: failed(p)
-plots: [latency, waiting]
 labels: { p: producer }

@@ -27,7 +27,6 @@ expect:
   - lost(shop) == 0
 show:
   - time until the ISR shrinks: elapsed(fault, isr(orders-0) == [1, 2])
-plots: [latency, waiting]
 ask:
   - question: A follower reaches the controller but not the leader. How long do writes with acks=all stall?
     until: fault

@@ -27,7 +27,6 @@ expect:
   - identical(orders)
   - acks-1: [lost(checkout) >= 795, gap(checkout) < 3s]
   - acks-all: [lost(checkout) == 0, gap(checkout) > 29s]
-plots: [end-to-end, waiting]
 ask:
   - question: >-
       For 40 s the leader reaches only its clients. A new leader is elected after about 9 s. Which acks=1 records are

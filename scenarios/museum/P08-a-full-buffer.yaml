@@ -28,7 +28,6 @@ expect:
 show:
   - time until the buffer is full: elapsed(kill, not_taken(checkout) > 0)
   - longest time that send() blocks: blocked(checkout, max)
-plots: [latency, waiting]
 ask:
   - question: >-
       The only replica of a partition is down for 100 s. An application sends 1 MB/s with default settings. What does it

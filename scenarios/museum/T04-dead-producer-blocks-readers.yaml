@@ -37,7 +37,6 @@ show:
   - time until the open transaction times out: elapsed(opens, transaction_state(dead) == CompleteAbort)
   - time until a read_committed consumer gets a record: elapsed(opens, delivered(careful) >= 1)
   - time until the first later record is acknowledged: elapsed(opens, acked(plain) >= 1)
-plots: [end-to-end, waiting]
 ask:
   - question: >-
       A producer crashes with an open transaction, and another writes non-transactional records to the same partition.

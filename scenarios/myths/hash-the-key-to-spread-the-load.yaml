@@ -40,4 +40,3 @@ ask:
     next.answer: >-
       The records of one device are spread over several partitions, so they are no longer in order. Different consumers
       receive them, so any state per device must be merged.
-plots: [waiting]

@@ -26,7 +26,6 @@ expect:
 show:
   - replicas: count(replicas(orders-0))
   - longest write outage after the leader crashes: gap(shop)
-plots: [latency, waiting]
 ask:
   - question: >-
       A topic was created without a replication factor. Its broker is down for 90 s. How long is the write outage?

@@ -27,7 +27,6 @@ expect:
 show:
   - records acknowledged before the leader crashes: acked(shop) at quiet
   - longest write outage: gap(shop)
-plots: [latency, waiting]
 ask:
   - question: The only controller has been down for twenty seconds. What have producers noticed so far?
     until: quiet

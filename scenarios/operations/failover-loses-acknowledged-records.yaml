@@ -30,7 +30,6 @@ expect:
   - failover_time(checkout) between 10s and 10.1s
 show:
   - acknowledged records lost: lost()
-plots: [latency, waiting]
 ask:
   - question: The producer uses acks=all, and the mirror is healthy. The first cluster fails. What does the failover lose?
     until: disaster

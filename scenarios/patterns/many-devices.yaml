@@ -33,7 +33,6 @@ expect:
 show:
   - unread readings at the end: position_lag(storage)
   - readings out of order within a key: out_of_order(storage, key)
-plots: [waiting]
 ask:
   - question: >-
       Devices send three types of readings, 300 per second each, and the type is the key. A consumer processes 200 per

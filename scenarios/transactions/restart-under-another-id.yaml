@@ -31,7 +31,6 @@ expect:
   - aborted_reads(ledger) == 0
   - skipped(ledger) == 0
   - lost() == 0
-plots: [end-to-end, waiting]
 labels: { heir: restarted producer }
 ask:
   - question: >-

@@ -33,7 +33,9 @@ class Study:
         return Study(self.program, self.name, self.scratch, *options)
 
     def first_picture(self) -> str:
-        return subprocess.check_output([self.program, "plot", str(self.directory)], text=True).splitlines()[0]
+        """The first picture after the overview, as SVG."""
+        others = subprocess.check_output([self.program, "plot", str(self.directory)], text=True).splitlines()[1]
+        return str((self.directory / others.split(": ")[1].split()[0]).with_suffix(".svg"))
 
 
 def near(value: float, expected: float) -> bool:

@@ -13,8 +13,8 @@ from browser import Browser
 from interactions import CLOCK, press
 
 Facts = Iterator[tuple[str, bool]]
-LATENCY, WAITING, COMMITTED, THROUGHPUT = (
-    f"[data-chart={name}]" for name in ("latency", "waiting", "committed-lag", "throughput"))
+AGE, LATENCY, WAITING, COMMITTED, THROUGHPUT = (
+    f"[data-chart={name}]" for name in ("age", "latency", "waiting", "committed-lag", "throughput"))
 EARLIEST = "topics: [orders], config: { auto.offset.reset: earliest }"
 PRODUCER = "producers: { checkout: { topic: orders, rate: 100/s, key: uniform(1000) } }"
 
@@ -75,8 +75,15 @@ def ten_groups(browser: Browser, _: str) -> Facts:
     yield "a note counts the groups", "6 of 10" in legend
 
 
-def slow_consumer(browser: Browser, _: str) -> Facts:
-    yield "each chart marks the end of the traffic", len(styles(browser, ".traffic-end")) == 4
+def slow_consumer(browser: Browser, summary: str) -> Facts:
+    yield "each chart marks the end of the traffic", len(styles(browser, ".traffic-end")) == 5
+    first = browser.run("return document.querySelector('[data-chart]').dataset.chart")
+    yield "the age is the first chart", first == "age"
+    age = lines(browser, AGE, ".age")[0]
+    yield "the age rises until the last record is processed", max(age, key=lambda point: point[1])[0] > 79
+    peak = re.search(r"send to processed, max: ([\d.]+\ss)", browser.text(f"{AGE} figcaption"))
+    yield "the heading has the summary's peak", peak is not None and " ".join(peak[1].split()) in summary
+    yield "the first screen has the age", bool(styles(browser, ".strip-plot .age"))
     yield "the latency is one line", len(lines(browser, LATENCY, ".median")) == 1
     rates = [rate for t, rate in lines(browser, THROUGHPUT, ".rate-delivered")[0] if 10 < t < 70]
     yield "50 records/s are delivered", 45 < min(rates) <= max(rates) < 55
@@ -104,8 +111,7 @@ def two_populations(browser: Browser, _: str) -> Facts:
     for style in (".dots.slowest", ".dots.median"):
         dots = lines(browser, LATENCY, style)
         yield f"each interval has a {style}", len(dots) == len(group["latency"]) and all(a == b for a, b in dots)
-        yield f"the first screen has {style}", bool(styles(browser, f".strip-plot {style}"))
-    yield "no line connects the dots", not styles(browser, f"{LATENCY} .curve, .strip-plot .curve")
+    yield "no line connects the dots", not styles(browser, f"{LATENCY} .curve")
 
 
 def slow_workers(browser: Browser, _: str) -> Facts:
@@ -116,6 +122,12 @@ def slow_workers(browser: Browser, _: str) -> Facts:
     yield "the first screen has that place", bool(styles(browser, ".strip-plot .in-consumer"))
     for chart, figure in ((LATENCY, group["latency_figure"]), (WAITING, group["waiting_figure"])):
         yield f"the heading has {figure}", figure in text_of(browser, f"{chart} figcaption")
+
+
+def lost_records(browser: Browser, _: str) -> Facts:
+    bands = styles(browser, f"{AGE} [role=img] .band.is-lost, .strip-plot .band.is-lost", "fill")
+    yield "both screens have a band in one colour", len(bands) == 2 and len(set(bands)) == 1
+    yield "lost records do not wait", not styles(browser, f"{WAITING} .is-lost")
 
 
 def start_up(browser: Browser, _: str) -> Facts:
@@ -148,6 +160,9 @@ CASES = {
     two_populations: scenario(40, {"billing": "members: 2"}, "partitions: 6",
                               "{ at: 10s, isolate: billing/1, for: 20s }"),
     slow_workers: "start: warm\n" + scenario(20, {"billing": "process: 40ms, workers: 2"}),
+    lost_records: "start: warm\n" + scenario(
+        30, BILLING, "", "{ at: 8s, freeze: followers of orders-0, for: 3s }, { at: 10s, crash: leader of orders-0 }",
+    ).replace("rate: 100/s,", "rate: 100/s, config: { acks: 1 },"),
     start_up: scenario(20, BILLING),
 }
 

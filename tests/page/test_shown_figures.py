@@ -86,7 +86,7 @@ def test_no_plot_adds_the_records_in_the_producer_to_the_lag(tmp_path: Path) -> 
     total = max(in_producer + in_log for _, in_producer, in_log, *_ in group["waiting"])
     assert total > figures["peak_lag(billing)"] + 500
     default, committed = " ".join(plot_texts(result)), " ".join(plot_texts(result, "--plot", "lag"))
-    assert f"lag, peak: {figures['peak_lag(billing)']:,}" in default and f"{total:,}" not in default
+    assert f"lag {figures['peak_lag(billing)']:,}" in default and f"{total:,}" not in default
     assert f"committed lag, peak: {figures['peak_committed_lag(billing)']:,}" in committed
 
 

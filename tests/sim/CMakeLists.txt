@@ -21,6 +21,7 @@ kafkasim_unit_tests(sim
   present/plot/reactions_test.cpp
   present/plot/axis_test.cpp present/plot/columns_test.cpp present/plot/pictures_test.cpp present/plot/plots_test.cpp
   present/plot/drawn_numbers_test.cpp present/plot/slide_test.cpp present/plot/visible_outages_test.cpp
+  present/plot/default_picture_test.cpp
   present/terminal/shell_text_test.cpp
   present/terminal/progress_test.cpp present/terminal/summary_text_test.cpp record/recorder/fact_lines.cpp
   record/recorder/facts_test.cpp record/recorder/lag_test.cpp record/recorder/series_test.cpp

@@ -178,13 +178,10 @@ std::span<const CommandText> command_texts() {
       {"plot",
        "Draw consumer lag, latency and other plots",
        "For a scenario, or with `-o`, it draws one picture for a slide and prints its name. The picture has the plots "
-       "that the scenario names. Otherwise it has the latency by send time and the lag, or the order "
-       "or "
-       "the partition pauses if they are the summary's first problem. For a result directory without `-o`, it writes "
-       "all "
-       "plots into that directory as SVG and PNG files, and prints their names, the overview first. "
-       "For the directory of a sweep, it draws curves "
-       "with confidence bands, latency over throughput, heat maps and paired differences. It needs gnuplot.",
+       "that the scenario names. Otherwise it has the age of the oldest unprocessed record and the lag, below the "
+       "order or the partition pauses if they are the summary's first problem. For a result directory without `-o`, "
+       "it writes all plots into that directory as SVG and PNG files, and prints their names, the overview first. "
+       "For the directory of a sweep, the overview has a curve for each figure that varies. It needs gnuplot.",
        {{"Draw the picture of a lesson", "kafkasim plot slow-consumer-and-drain"},
         {"Draw the lost records for each acks", "kafkasim plot acks-and-a-leader-crash --plot durability -o lost.pdf"},
         {"Plot the output of run --out result", "kafkasim plot result"}},

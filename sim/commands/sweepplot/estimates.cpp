@@ -55,6 +55,16 @@ SweepQuantity failing_seeds(const std::filesystem::path& directory, const RunSto
   return share;
 }
 
+// A picture places a random rate such as poisson(20/s) at its mean.
+void place_at_means(SweepAxis& axis) {
+  constexpr std::string_view kStart = "poisson(";
+  std::vector<std::string> means;
+  for (const SweepValue& value : axis.values)
+    if (value.text.starts_with(kStart) && value.text.ends_with(')'))
+      means.push_back(value.text.substr(kStart.size(), value.text.size() - kStart.size() - 1));
+  if (means.size() == axis.values.size()) axis = make_axis(axis.name, means);
+}
+
 SweepQuantity quantity_of(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t metric,
                           bool is_difference) {
   SweepQuantity quantity{sweep.metrics[metric], is_difference};
@@ -63,7 +73,8 @@ SweepQuantity quantity_of(const SweepDefinition& sweep, const SweepSummary& summ
     const SampleSummary& sample = is_difference ? row.metrics[metric].differences : row.metrics[metric].values;
     if (sample.count > 0)
       quantity.cells[row.cell] =
-          CellEstimate{sample.mean, sample.interval, row.saturated_runs > 0, sample.count < sweep.seeds()};
+          CellEstimate{sample.mean,   sample.interval, row.saturated_runs > 0, sample.count < sweep.seeds(), sample.min,
+                       sample.median, sample.max};
   }
   return quantity;
 }
@@ -132,6 +143,7 @@ SweepEstimates read_estimates(const std::filesystem::path& directory) {
     if (estimates.means.back().is_failure_share() && summary.failures.size() == 1)
       estimates.means.back().metric.expression = summary.failures.begin()->first;
   }
+  for (SweepAxis& axis : estimates.sweep.axes) place_at_means(axis);
   return estimates;
 }
 

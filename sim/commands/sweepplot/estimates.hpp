@@ -16,6 +16,7 @@ struct CellEstimate {
   std::optional<ConfidenceInterval> interval{};
   bool saturated = false;  // at least one run of the cell is saturated
   bool partial = false;    // some runs of the cell have no value
+  double min = 0, median = 0, max = 0;  // of the seeds
 };
 
 struct SweepQuantity {

@@ -22,28 +22,6 @@ constexpr std::size_t kMaxMarkedPoints = 40;  // a longer line marks only its is
 constexpr double kMaxLineLabelWidth = 26;     // ems; longer labels in the legend omit the names of the axes
 constexpr std::size_t kNoAxis = std::numeric_limits<std::size_t>::max();
 
-// The cells that differ only in one axis, in the ascending order of a numeric axis.
-using CellLine = std::vector<std::size_t>;
-
-std::vector<CellLine> lines_along(const SweepDefinition& sweep, std::size_t axis) {
-  const std::vector<SweepValue>& values = sweep.axes[axis].values;
-  std::vector<std::size_t> order(values.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::stable_sort(order.begin(), order.end(),
-                   [&](std::size_t a, std::size_t b) { return values[a].number < values[b].number; });
-  std::vector<CellLine> lines;
-  for (std::size_t cell = 0; cell < sweep.cells(); ++cell) {
-    std::vector<std::size_t> coordinates = sweep.coordinates(cell);
-    if (coordinates[axis] != 0) continue;
-    lines.emplace_back();
-    for (const std::size_t value : order) {
-      coordinates[axis] = value;
-      lines.back().push_back(sweep.cell_at(coordinates));
-    }
-  }
-  return lines;
-}
-
 // Splits the items into the fewest parts of at most `limit` items, with about equal sizes.
 template <class Item>
 std::vector<std::span<const Item>> slides_of(const std::vector<Item>& items, std::size_t limit) {
@@ -58,14 +36,6 @@ std::vector<std::span<const Item>> slides_of(const std::vector<Item>& items, std
 
 void append_part(std::string& text, const char* separator, const std::string& part) {
   text += (text.empty() || part.empty() ? "" : separator) + part;
-}
-
-// Joins the texts of the axes that have several values, except `skipped`.
-std::string varying_text(const SweepDefinition& sweep, const TextRow& texts, std::size_t skipped) {
-  std::string text;
-  for (std::size_t i = 0; i < sweep.axes.size(); ++i)
-    if (i != skipped && sweep.axes[i].values.size() > 1) append_part(text, ", ", texts[i]);
-  return text;
 }
 
 std::string quantity_title(const SweepDefinition& sweep, const SweepQuantity& quantity) {
@@ -311,6 +281,32 @@ TextLabel label_beside(const Chart& chart, const ConfidenceInterval& range, doub
 }
 
 }  // namespace
+
+std::vector<CellLine> lines_along(const SweepDefinition& sweep, std::size_t axis) {
+  const std::vector<SweepValue>& values = sweep.axes[axis].values;
+  std::vector<std::size_t> order(values.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::stable_sort(order.begin(), order.end(),
+                   [&](std::size_t a, std::size_t b) { return values[a].number < values[b].number; });
+  std::vector<CellLine> lines;
+  for (std::size_t cell = 0; cell < sweep.cells(); ++cell) {
+    std::vector<std::size_t> coordinates = sweep.coordinates(cell);
+    if (coordinates[axis] != 0) continue;
+    lines.emplace_back();
+    for (const std::size_t value : order) {
+      coordinates[axis] = value;
+      lines.back().push_back(sweep.cell_at(coordinates));
+    }
+  }
+  return lines;
+}
+
+std::string varying_text(const SweepDefinition& sweep, const TextRow& texts, std::size_t skipped) {
+  std::string text;
+  for (std::size_t i = 0; i < sweep.axes.size(); ++i)
+    if (i != skipped && sweep.axes[i].values.size() > 1) append_part(text, ", ", texts[i]);
+  return text;
+}
 
 std::vector<SweepChart> curve_charts(const SweepDefinition& sweep, const SweepQuantity& quantity, std::size_t axis) {
   SweepChart blank = blank_chart(sweep, quantity, "band");

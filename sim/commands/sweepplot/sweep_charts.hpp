@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/commands/sweep/text_table.hpp"
 #include "sim/commands/sweepplot/estimates.hpp"
 #include "sim/present/plot/layout.hpp"
 
@@ -28,6 +29,12 @@ struct SweepChart {
   std::vector<HeatTile> tiles{};
   std::string name{};  // of the files
 };
+
+/// The cells that differ only in one axis, in the ascending order of a numeric axis.
+using CellLine = std::vector<std::size_t>;
+std::vector<CellLine> lines_along(const SweepDefinition& sweep, std::size_t axis);
+/// Joins the texts of the axes that have several values, except `skipped`.
+std::string varying_text(const SweepDefinition& sweep, const TextRow& texts, std::size_t skipped);
 
 /// The quantity over a numeric axis, with a line for each combination of the other axes.
 std::vector<SweepChart> curve_charts(const SweepDefinition& sweep, const SweepQuantity& quantity, std::size_t axis);

@@ -5,6 +5,7 @@
 
 #include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/text_table.hpp"
+#include "sim/commands/sweepplot/sweep_overview.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -43,6 +44,9 @@ class PictureSelection {
       add("boundary", curve_charts(sweep_, estimates_.means[0], sweep_.axes.size() - 1));
     } else {
       const std::vector<std::size_t> metrics = selected_metrics();
+      std::vector<const SweepQuantity*> quantities;
+      for (const std::size_t metric : metrics) quantities.push_back(&estimates_.means[metric]);
+      if (varying_axes_ > 0 && !metrics.empty()) pictures_.overview = overview_chart(sweep_, quantities, main_axis_);
       for (const std::size_t metric : metrics) add_load_charts(estimates_.means[metric]);
       // Every metric gets its main picture before any gets a further one.
       for (const std::size_t metric : metrics) add_main_charts(metric);
@@ -140,7 +144,7 @@ class PictureSelection {
   std::size_t varying_axes_ = 0;
   std::size_t main_axis_ = 0;  // the horizontal one: numeric if possible, and with the most values
   std::optional<std::size_t> rate_axis_;
-  std::set<std::string> names_;
+  std::set<std::string> names_{"overview"};
   std::size_t omitted_ = 0;
   SweepPictures pictures_;
 };

@@ -62,7 +62,6 @@ std::span<const Template> picture_templates() {
       {"picture.latency.no-arrival", "no record arrives"},
       {"picture.latency.no-acknowledgement", "no acknowledgement"},
       {"picture.waiting.peak", "max {records}"},
-      {"picture.waiting.lag", "lag: up to {records}"},
       {"picture.waiting.in-producer", "waiting in the producer: up to {records}"},
       {"picture.waiting.with-repeats", " with redeliveries"},
       {"picture.waiting.brief", " for a moment"},

@@ -89,6 +89,7 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result, std::s
     json.fields({{"kind", mark.kind},
                  {"label", is_figure ? labelled_count(mark.figure, mark.records, figures) : mark.label.text()}});
     if (is_figure) json.fields({{"figure", row_of(mark.figure).name}, {"records", mark.records}});
+    if (mark.still_waits) json.field("still_waits", true);
     json.key("times").begin_array();
     for (std::size_t i = 0; i < mark.edges.size(); i += 2)
       json.row({flow_time(mark.edges[i]), flow_time(mark.edges[i + 1])});
@@ -106,6 +107,11 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result, std::s
   });
   if (std::any_of(flow.waiting.begin(), flow.waiting.end(), [](const WaitingRow& row) { return row.in_consumer > 0; }))
     json.key("in_consumer").list(flow.waiting, [&](const WaitingRow& row) { json.integer(row.in_consumer); });
+  if (!flow.age.empty()) {
+    json.fields({{"age_until", flow.age_until}, {"partitions", flow.partitions}});
+    json.key("age").list(flow.age,
+                         [&](const AgePoint& point) { json.row({flow_time(point.at), flow_seconds(point.age)}); });
+  }
   json.key("lag_gaps").list(flow.lag_gaps, [&](const LagGap& gap) {
     json.row({flow_time(gap.from), flow_time(std::min(gap.to, kStart + result.simulated + 1us)),
               kReasons[static_cast<std::size_t>(gap.reason)]});

@@ -201,8 +201,8 @@ class OrderWriter {
     return say(break_ == Break::delivered ? "picture.cause.delivered" : "picture.cause.processed");
   }
 
-  // Records without keys have their values if these are short. Otherwise they are numbered in the order of send(),
-  // because their partitions can alternate.
+  // Records without keys have their values if these are short. The others are numbered in the order of send(). The
+  // numbers have no gaps, since a gap looks like a lost record.
   std::string label_of(std::size_t index) const {
     const OrderChoice::Record& record = choice_.records[index];
     constexpr std::size_t kLongestValue = 3;
@@ -210,8 +210,10 @@ class OrderWriter {
       return !other.value.empty() && other.value.size() <= kLongestValue;
     };
     if (!by_key() && std::all_of(choice_.records.begin(), choice_.records.end(), is_short)) return record.value;
-    return by_key() ? letters_[record.sequence] + std::to_string(record.place)
-                    : std::to_string(record.number - choice_.records.front().number + 1);
+    if (!by_key()) return std::to_string(index + 1);
+    std::size_t number = 0;
+    for (std::size_t i = 0; i <= index; ++i) number += choice_.records[i].sequence == record.sequence ? 1 : 0;
+    return letters_[record.sequence] + std::to_string(number);
   }
 
   std::string note() const {

@@ -6,9 +6,10 @@ set(app ${CMAKE_CURRENT_LIST_DIR}/app)
 # A module must be listed after the modules that it imports. File names must be unique across the folders.
 set(MODULES
     common/dom common/cause_links common/shell_words
-    model/state model/text model/search model/flow model/outcome model/estimated_diagram model/steps
+    model/state model/text model/search model/flow model/age model/outcome model/estimated_diagram model/steps
     model/timeline_entries model/followed_stages model/arrivals
-    charts/frame charts/lanes charts/pauses charts/line_chart charts/log_offsets charts/flow_charts charts/throughput
+    charts/frame charts/lanes charts/pauses charts/line_chart charts/log_offsets charts/flow_charts charts/age_chart
+    charts/throughput
     charts/time_charts charts/closeup charts/latency charts/picture_parts charts/order_picture charts/pause_picture
     panels/section panels/quiz panels/findings panels/chart_zoom panels/lost_records panels/why_panel
     panels/results_table panels/test_verdict

@@ -9,8 +9,9 @@
 #include <utility>
 
 #include "core/base/stable_order.hpp"
+#include "sim/present/files/figure_lines.hpp"
 #include "sim/present/plot/figures.hpp"
-#include "sim/present/plot/flow/flow_panels.hpp"
+#include "sim/present/plot/flow/wait_panels.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/line_styles.hpp"
@@ -52,23 +53,6 @@ bool has_long_gap(const DataLine& line) {
 // The worst client has the fewest acknowledged or processed records.
 bool is_progress(const PlotRow& row) { return !row.lines.empty() && row.lines.front().colour == Hue::recovery; }
 
-// Keeps the worst clients. Returns the number of all clients.
-std::size_t limit_clients(PlotRow& row, std::size_t limit) {
-  std::map<std::string, double> peaks;
-  std::vector<std::pair<std::string, double>> ranked;  // flows come with the worst one first, which decides a tie
-  for (const DataLine& line : row.lines) {
-    if (!peaks.contains(line.client)) ranked.emplace_back(line.client, 0);
-    const bool is_harmed = line.flow != nullptr && line.flow->has_harm();
-    peaks[line.client] =
-        is_harmed ? HUGE_VAL : std::max({peaks[line.client], highest(line.points), highest(line.high)});
-  }
-  for (auto& [client, peak] : ranked) peak = is_progress(row) ? -peaks[client] : peaks[client];
-  stable_order(ranked, [](const auto& a, const auto& b) { return a.second > b.second; });
-  for (std::size_t i = limit; i < ranked.size(); ++i)
-    std::erase_if(row.lines, [&](const DataLine& line) { return line.client == ranked[i].first; });
-  return ranked.size();
-}
-
 // The last time at which a line changes or has a record.
 double last_change(const std::vector<PlotRow>& rows) {
   double last = 0;
@@ -94,34 +78,14 @@ Axis percentile_axis(const PlotRow& row) {
   return axis;
 }
 
-bool is_flow_row(const PlotRow& row) { return row.shape == Shape::send_time || row.shape == Shape::waiting; }
+bool is_flow_row(const PlotRow& row) {
+  return row.shape == Shape::send_time || row.shape == Shape::age || row.shape == Shape::waiting;
+}
 
 bool has_group_flow(const PlotRow& row) {
   for (const DataLine& line : row.lines)
     if (line.flow != nullptr && line.flow->is_group) return true;
   return false;
-}
-
-// Two or three clients of a single run each get a column, if all rows draw their flows. Returns a run for each column.
-std::vector<RunData> split_by_client(std::vector<PlotRow>& rows, const RunData& run) {
-  std::vector<const FlowData*> clients;
-  for (const PlotRow& row : rows) {
-    if (!is_flow_row(row) || row.lines.size() != rows.front().lines.size()) return {};
-    for (std::size_t i = 0; i < row.lines.size(); ++i) {
-      if (i == clients.size()) clients.push_back(row.lines[i].flow);
-      if (clients[i] != row.lines[i].flow) return {};
-    }
-  }
-  if (clients.size() < 2 || clients.size() > 3) return {};
-  std::vector<RunData> columns(clients.size(), run);
-  for (std::size_t i = 0; i < clients.size(); ++i) {
-    const std::string &name = clients[i]->name, words = run.label_of(name);
-    columns[i].label = words != name ? words : (clients[i]->is_group ? "group " : "producer ") + name;
-    for (PlotRow& row : rows) row.lines[i].run = i;
-    for (const FlowData* other : clients)
-      if (other != clients[i]) columns[i].other_clients.push_back(other->name);
-  }
-  return columns;
 }
 
 const char* peaks_remark(const PlotRow& row) {
@@ -142,13 +106,11 @@ const char* y_label_of(Shape shape) {
 
 class PlotGrid {
  public:
-  PlotGrid(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options,
-           ProblemPanel problem)
+  PlotGrid(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options)
       : rows_{std::move(rows)},
         runs_{runs},
         options_{options},
-        problem_{problem},
-        overlay_{!options.events && problem == ProblemPanel::none && can_overlay(rows_, runs.size())},
+        overlay_{!options.events && can_overlay(rows_, runs.size())},
         chart_{time_slide(runs, options, last_change(rows_))} {
     stable_order(rows_, [](const PlotRow& a, const PlotRow& b) {
       return a.shape != Shape::percentile && b.shape == Shape::percentile;
@@ -158,14 +120,12 @@ class PlotGrid {
     for (std::size_t r = 0; r < (overlay_ ? 1 : shown); ++r) cells_.push_back(runs_.subspan(r, overlay_ ? shown : 1));
     chart_.columns = cells_.size() > kMaxColumns ? (cells_.size() + 1) / 2 : cells_.size();
     chart_.zoom *= 1 - 0.06 * static_cast<double>(chart_.columns - 1);
-    chart_.left = problem_margin(problem, runs_, options);
     leave_out(shown, runs.size(), "the first ", "runs", "--variant", chart_);
     for (PlotRow& row : rows_) {
       leave_out(kMaxClients, limit_clients(row, kMaxClients), is_progress(row) ? "the lowest " : "the highest ",
                 row.by_partition ? "partitions" : "clients", row.by_partition ? nullptr : "--client", chart_);
       if (!overlay_ && !LineVariety{row}.clients) continue;
       std::erase_if(row.lines, [](const DataLine& line) { return line.secondary; });
-      keep_own_waiting_records(row, options);
     }
   }
 
@@ -192,28 +152,21 @@ class PlotGrid {
   // Adds the events and the plots of up to `columns` columns.
   void add_block(std::span<const Cell> cells, double label_width) {
     const bool over_time = rows_.front().shape != Shape::percentile;
-    const bool with_pause =
-        !overlay_ && problem_ == ProblemPanel::none && std::any_of(rows_.begin(), rows_.end(), has_group_flow);
+    const bool with_pause = !overlay_ && std::any_of(rows_.begin(), rows_.end(), has_group_flow);
     const double max_height = cells_.size() > kMaxColumns ? 3 : 11 - 2 * static_cast<double>(rows_.size());
     EventStrips timeline = !over_time        ? EventStrips{std::vector<Panel>(cells.size(), blank_panel())}
                            : options_.events ? event_strips(cells, chart_.x, label_width, max_height)
                                              : timeline_strips(cells, chart_.x, label_width, with_pause);
-    // The order has no time axis, so it stands above the timeline.
-    std::vector<Panel> problem;
-    if (problem_ != ProblemPanel::none) problem = problem_panels(problem_, runs_, options_, scale());
-    std::vector<Panel>& named = problem_ == ProblemPanel::order ? problem : timeline.columns;
-    for (std::size_t i = 0; i < cells.size() && !overlay_; ++i) named[i].header = name_of(runs_, cells[i].front());
+    for (std::size_t i = 0; i < cells.size() && !overlay_; ++i)
+      timeline.columns[i].header = name_of(runs_, cells[i].front());
     const auto add_row = [&](std::vector<Panel>& panels) {
       if (panels.empty()) return;
       for (Panel& panel : panels) chart_.panels.push_back(std::move(panel));
       for (std::size_t i = panels.size(); i < chart_.columns; ++i) chart_.panels.push_back(blank_panel());
       panels.clear();
     };
-    if (problem_ == ProblemPanel::order) {
-      add_row(problem);
-      if (timeline.shared.empty() && timeline.columns.front().height > 1) timeline.columns.front().title = "Timeline";
-    }
-    for (std::vector<Panel>* row : {&timeline.shared, &timeline.columns, &problem}) add_row(*row);
+    add_row(timeline.shared);
+    add_row(timeline.columns);
     for (const PlotRow& row : rows_) {
       const std::size_t first = chart_.panels.size();
       std::vector<Panel> panels;
@@ -315,10 +268,13 @@ class PlotGrid {
         draw_line(lines, i, row, label, preferred_colour(line, label), legend_, panel);
       else if (row.shape == Shape::send_time)
         draw_latencies(*line.flow, row.has_dots, scale(), panel, row_legend);
+      else if (row.shape == Shape::age)
+        draw_age(line, scale(), panel);
       else
-        draw_waiting_areas(*line.flow, scale(), panel, row_legend);
-      if (row.shape == Shape::send_time && line.flow != nullptr && lines.size() == 1)
-        label_slow_partitions(*line.flow, scale(), panel);
+        draw_waiting_records(line, scale(), cells_.size() > 1, panel, row_legend);
+      if (line.flow != nullptr && !owner.empty() && line.figure.empty() && line.value != nullptr && !options_.from &&
+          !options_.to)
+        figures.push_back(owner + ": " + labelled_amount(line.value->figure, line.value->amount));
       if (row.has_lag_gaps && !line.secondary)
         for (const FlowData& flow : runs_[line.run].flows)
           if (flow.name == line.client) label_lag_gaps(flow, lines.size() == 1, scale(), panel);
@@ -367,7 +323,6 @@ class PlotGrid {
   std::vector<PlotRow> rows_;
   std::span<const RunData> runs_;
   const SlideOptions& options_;
-  ProblemPanel problem_;
   bool overlay_;
   Chart chart_;
   std::vector<Cell> cells_;
@@ -379,6 +334,44 @@ class PlotGrid {
 };
 
 }  // namespace
+
+std::size_t limit_clients(PlotRow& row, std::size_t limit) {
+  std::map<std::string, double> peaks;
+  std::vector<std::pair<std::string, double>> ranked;  // flows come with the worst one first, which decides a tie
+  for (const DataLine& line : row.lines) {
+    if (!peaks.contains(line.client)) ranked.emplace_back(line.client, 0);
+    const bool is_harmed = line.flow != nullptr && line.flow->has_harm();
+    peaks[line.client] =
+        is_harmed ? HUGE_VAL : std::max({peaks[line.client], highest(line.points), highest(line.high)});
+  }
+  for (auto& [client, peak] : ranked) peak = is_progress(row) ? -peaks[client] : peaks[client];
+  stable_order(ranked, [](const auto& a, const auto& b) { return a.second > b.second; });
+  for (std::size_t i = limit; i < ranked.size(); ++i)
+    std::erase_if(row.lines, [&](const DataLine& line) { return line.client == ranked[i].first; });
+  return ranked.size();
+}
+
+std::vector<RunData> split_by_client(std::vector<PlotRow>& rows, const RunData& run) {
+  std::vector<const FlowData*> clients;
+  for (const PlotRow& row : rows) {
+    if (!is_flow_row(row) || row.lines.size() != rows.front().lines.size()) return {};
+    for (std::size_t i = 0; i < row.lines.size(); ++i) {
+      if (i == clients.size()) clients.push_back(row.lines[i].flow);
+      if (clients[i] != row.lines[i].flow) return {};
+    }
+  }
+  if (clients.size() < 2 || clients.size() > 3) return {};
+  std::vector<RunData> columns(clients.size(), run);
+  for (std::size_t i = 0; i < clients.size(); ++i) {
+    const std::string &name = clients[i]->name, words = run.label_of(name);
+    columns[i].label = words != name ? words : (clients[i]->is_group ? "group " : "producer ") + name;
+    columns[i].own_client = name;
+    for (PlotRow& row : rows) row.lines[i].run = i;
+    for (const FlowData* other : clients)
+      if (other != clients[i]) columns[i].other_clients.push_back(other->name);
+  }
+  return columns;
+}
 
 bool can_overlay(const std::vector<PlotRow>& rows, std::size_t runs) {
   if (runs < 2 || runs > kMaxOverlaidRuns) return false;
@@ -395,18 +388,12 @@ bool can_overlay(const std::vector<PlotRow>& rows, std::size_t runs) {
   return true;
 }
 
-Chart grid_chart(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options,
-                 ProblemPanel problem) {
+Chart grid_chart(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options) {
   const bool has_seeds = has_several_seeds(runs);
   std::vector<RunData> columns;
-  if (has_seeds) {
-    for (PlotRow& row : rows) keep_own_waiting_records(row, options);
-    columns = combine_seeds(runs, rows);
-  }
+  if (has_seeds) columns = combine_seeds(runs, rows);
   if (runs.size() == 1) columns = split_by_client(rows, runs.front());
-  if (problem == ProblemPanel::pauses && columns.empty()) columns = runs;
-  for (RunData& column : columns) column.has_pause_panel = problem == ProblemPanel::pauses;
-  Chart chart = PlotGrid{std::move(rows), columns.empty() ? runs : columns, options, problem}.chart();
+  Chart chart = PlotGrid{std::move(rows), columns.empty() ? runs : columns, options}.chart();
   if (runs.size() == 1) chart.heading = empty_slide(runs, options).heading;
   if (has_seeds) chart.subheading = seeds_subheading(runs, columns.size());
   return chart;

@@ -114,9 +114,14 @@ int figure_colour(Figure figure) {
   return row.why == duplicated || row.harm == Harm::repeated_work ? Hue::repeated : Hue::lost;
 }
 
-int metric_colour(const std::string& expression) {
+Figure figure_of_expression(const std::string& expression) {
   const FigureRow* row = measured_figure(expression, {});
-  return row == nullptr ? Hue::neutral : figure_colour(row->figure);
+  return row == nullptr ? Figure::none : row->figure;
+}
+
+int metric_colour(const std::string& expression) {
+  const Figure figure = figure_of_expression(expression);
+  return figure == Figure::none ? Hue::neutral : figure_colour(figure);
 }
 
 void state_metric(const ComparedMetric& metric, Panel& panel) {

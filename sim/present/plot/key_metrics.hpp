@@ -29,6 +29,8 @@ struct ComparedMetric {
 
 /// Returns the colour of a figure's kind of harm, or Hue::neutral. With any other colour, a higher value is worse.
 int figure_colour(Figure figure);
+/// Returns the figure that an expression such as "max(lag(billing))" measures, or Figure::none.
+Figure figure_of_expression(const std::string& expression);
 /// Returns the colour of what an expression such as "max(lag(billing))" measures.
 int metric_colour(const std::string& expression);
 /// Adds the metric's values to Panel::stated.

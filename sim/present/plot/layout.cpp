@@ -12,7 +12,7 @@ namespace {
 constexpr double kWidth = 1280.0 / 20, kHeight = 720.0 / 20;
 // The heights of the parts, in lines of text.
 constexpr double kHeading = 2.6, kTitle = 1.5, kNote = 1.3, kPanelGap = 0.9, kTicks = 1.9, kAxisName = 1.4;
-constexpr double kLegendRow = 1.4, kFoot = 0.4, kStripGap = 0.3, kMinPanelHeight = 5;
+constexpr double kLegendRow = 1.4, kFoot = 0.4, kStripGap = 0.3;
 constexpr double kSmall = 0.85, kBold = 1.15, kLarge = 1.15 * kBold;  // widths of text relative to the plain font
 // Limits in ems for names from the scenario, which leave enough space for the curves.
 constexpr double kMaxRowLabelWidth = 15, kMaxLegendWidth = 27;
@@ -23,7 +23,7 @@ enum class TextStyle { heading = 1, title, note, axis_name, remark, vertical };
 
 // The horizontal geometry of a chart, in ems.
 struct Widths {
-  double picture = 0, left = 0, panel = 0;
+  double picture = 0, left = 0, panel = 0, gap = kColumnGap;
 
   explicit Widths(const Chart& chart) : picture{kWidth / chart.zoom} {
     bool named = !chart.y_label.empty();
@@ -36,11 +36,12 @@ struct Widths {
       named = named || !cell.y_label.empty() || !cell.framed;
     }
     left = std::max(chart.left, left + (named ? 3 : 1.5));
+    if (chart.has_own_axes) gap = left + 1;
     const auto columns = static_cast<double>(chart.columns);
-    panel = (right() - left - kColumnGap * (columns - 1)) / columns;
+    panel = (right() - left - gap * (columns - 1)) / columns;
   }
   double right() const { return picture - 2.5; }
-  double left_of(std::size_t column) const { return left + (panel + kColumnGap) * static_cast<double>(column); }
+  double left_of(std::size_t column) const { return left + (panel + gap) * static_cast<double>(column); }
 };
 
 double slide_lines(const Chart& chart) { return kHeight * chart.shape / chart.zoom; }
@@ -67,7 +68,7 @@ void add_sets(const Panel& panel, double dummy, DataFiles& data_files) {
       bands.number(std::max(mark.begin, shaded)).number(mark.end).end_row();
       shaded = mark.end;
     }
-    if (panel.marks.size() <= kMaxLines) lines.number(mark.begin).end_row();
+    if (panel.marks_have_lines && panel.marks.size() <= kMaxLines) lines.number(mark.begin).end_row();
   }
   for (const Bar& bar : panel.bars) bars.number(bar.x).number(bar.from).number(bar.to).number(bar.colour).end_row();
   for (const Box& box : panel.boxes)
@@ -225,7 +226,7 @@ class Placement {
   void add_row_texts(std::span<const Panel> row) {
     double lines = 0;
     for (std::size_t column = 0; column < row.size(); ++column) {
-      const double x = widths_.left_of(column), max_width = widths_.panel + kColumnGap - 0.5;
+      const double x = widths_.left_of(column), max_width = widths_.panel + widths_.gap - 0.5;
       double offset = 0;
       for (const bool header : {true, false}) {
         const std::string& title = header ? row[column].header : row[column].title;
@@ -249,7 +250,7 @@ class Placement {
       used_ -= kStripGap;
     else
       add_row_texts(row);
-    const double least = first.height > 0 ? first.height : kMinPanelHeight;
+    const double least = first.height > 0 ? first.height : kLeastPanelHeight;
     const double lines = first.framed ? least * growth_ : least;
     if (first.framed) growing_ += least;
     const bool labelled = first.framed && (lowest || first.x);
@@ -307,7 +308,7 @@ class Placement {
     for (const Area& area : panel.areas) add_area(area);
     panels_.number(area_count_).end_row();
     if (panel.framed) add_ticks(1, thinned(x, widths_.panel, true), labelled);
-    add_ticks(2, thinned(y, lines, false), column == 0);
+    add_ticks(2, thinned(y, lines, false), column == 0 || chart_.has_own_axes);
     for (const Curve& curve : curves) {
       curves_.number(curve.kind).number(curve.colour).end_row();
       for (const Curve::Point& point : curve.points) points_.number(point.x).number(point.y).end_row();

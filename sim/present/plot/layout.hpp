@@ -102,6 +102,7 @@ struct Panel {
   std::vector<Area> areas{};
   std::vector<Arrow> arrows{};
   std::vector<FigureValue> stated{};  // the figures whose amounts its texts give
+  bool marks_have_lines = true;       // at their starts
   // These members apply to a whole row of the grid, and are read from its first panel.
   std::string x_label{}, y_label{};   // `x_label` is for a row with its own `x`
   std::string caption{};              // a bold line across all columns
@@ -116,7 +117,8 @@ struct Chart {
   std::vector<LegendEntry> legend;
   Axis x, y;
   std::string subheading{};
-  std::size_t columns = 1;  // only the first column has labels on its vertical axis
+  std::size_t columns = 1;    // they share the labels of the vertical axis
+  bool has_own_axes = false;  // each column has labels on its vertical axis
   double zoom = 1;          // scale of the text; smaller text leaves more lines on a slide
   double shape = 1;         // the height of the slide, relative to one of 16:9 with the same width
   double scale = 1;         // of the whole picture, relative to 1920 pixels
@@ -125,6 +127,9 @@ struct Chart {
   std::vector<std::string> footnotes{};
   std::string advice{};     // for the terminal: how to see what the picture leaves out
 };
+
+/// In lines of text, of a panel without its own height.
+inline constexpr double kLeastPanelHeight = 5;
 
 /// Returns the width of each panel in ems of the font of Panel::labels.
 double label_width(const Chart& chart);

@@ -56,6 +56,22 @@ Axis rate_axis(const PlotRow& row) {
   return count_axis(std::min(high, 2.5 * typical));
 }
 
+// A label fits above the peak. A usual latency and a lag of a few records are flat.
+Axis wait_axis(const PlotRow& row) {
+  double high = row.shape == Shape::age ? 1 : 20;
+  for (const DataLine& line : row.lines) {
+    high = std::max({high, highest(line.points), highest(line.high)});
+    if (row.shape == Shape::waiting && line.flow != nullptr)
+      high = std::max(
+          high, highest(line.flow->waiting_line(FlowData::in_producer, line.points.front().x, line.points.back().x)));
+  }
+  Axis axis = row.shape == Shape::age ? duration_axis(high * 1.13) : count_axis(high * 1.2);
+  axis.low = row.shape == Shape::age ? -axis.high / 60 : 0;
+  for (std::size_t i = 1, count = axis.ticks.size(); count > 4 && i < axis.ticks.size(); ++i)
+    axis.ticks.erase(axis.ticks.begin() + static_cast<std::ptrdiff_t>(i));
+  return axis;
+}
+
 // A logarithmic axis has no place for 0, so it gets one below the lowest latency.
 Axis latency_axis_with_zero(double lowest_positive, double high, bool has_zero) {
   if (high == 0) lowest_positive = high = 1e-3;
@@ -90,7 +106,7 @@ int stroke_of(const std::vector<const DataLine*>& lines, std::size_t index, Shap
     const bool is_equal = shape == Shape::offset || std::min(other, peak) >= 0.97 * std::max(other, peak);
     equal += is_equal ? 1 : 0;
     below += is_equal && i < index ? 1 : 0;
-    is_dense = is_dense || (shape != Shape::send_time && shape != Shape::waiting &&
+    is_dense = is_dense || (shape != Shape::send_time && shape != Shape::waiting && shape != Shape::age &&
                             turns(shape == Shape::level ? without_dense_turns(lines[i]->points) : lines[i]->points,
                                   top) > kMaxTurnsOfThickLine);
   }
@@ -164,6 +180,7 @@ void Legend::apply_dashes(Panel& panel) const {
 }
 
 Axis value_axis(const PlotRow& row) {
+  if (row.shape == Shape::age || row.shape == Shape::waiting) return wait_axis(row);
   double low = 0, lowest_positive = HUGE_VAL, high = 0;
   bool has_zero = false, has_never = false;
   for (const DataLine& line : row.lines) {

@@ -369,8 +369,8 @@ const FigureValue* figure_of_line(const RunData& run, Figure figure, const std::
 
 std::vector<PlotRow> rows_of(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options) {
   std::vector<PlotRow> rows;
-  const bool draws_flows =
-      has_flows(runs) && (plot == "end-to-end" || plot == "latency" || plot == "waiting" || plot == kMainLatencyPlot);
+  const bool draws_flows = has_flows(runs) && (plot == "end-to-end" || plot == "latency" || plot == "waiting" ||
+                                               plot == kMainLatencyPlot || plot == kAgePlot);
   if (draws_flows) rows.push_back(flow_row(plot, runs, options));
   if (plot == "partition-lag") rows.push_back(partition_lag_row(runs, options));
   for (const PlotDefinition& definition : plot_table())

@@ -17,7 +17,7 @@ inline constexpr std::string_view kProblemsPlot = "problems", kRealProblemsPlot 
 /// The plot of the duplicate and the missing output of pipelines.
 inline constexpr std::string_view kOutputProblemsPlot = "output problems";
 /// The latency of the groups, and that of the producers whose problems no group would show.
-inline constexpr std::string_view kMainLatencyPlot = "main latency";
+inline constexpr std::string_view kMainLatencyPlot = "main latency", kAgePlot = "age";
 
 enum class Shape : std::uint8_t {
   total,       // a running total of records
@@ -26,7 +26,8 @@ enum class Shape : std::uint8_t {
   rate,        // records a second in each interval
   latency,     // seconds, by arrival; only for results without flows
   send_time,   // the highest latency in seconds by send time; HUGE_VAL if a record never arrives
-  waiting,     // the lag, the records in the producer and those that stay missing, as stacked areas
+  age,         // of the oldest unfinished record, in seconds
+  waiting,     // the lag of a group, or the records in a producer
   percentile,  // seconds by rank, not by time
   metric,      // a value of `plot --metric`
 };
@@ -57,12 +58,11 @@ struct PlotRow {
   double threshold = 0;       // a horizontal line; 0 for none
 };
 
-/// Defined in flow_lines.cpp: the row of `end-to-end`, `latency`, `waiting` or kMainLatencyPlot.
+/// Defined in flow_lines.cpp: the row of `end-to-end`, `latency`, `waiting`, kMainLatencyPlot or kAgePlot.
 PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options);
 
-/// A line without the areas must not add different kinds of records. It then has a group's lag, or the records that
-/// wait in a producer.
-void keep_own_waiting_records(PlotRow& row, const SlideOptions& options);
+/// Returns the part of a line between two times, with a point at each end that the line crosses.
+Points part_of_line(const Points& line, double first, double last);
 
 /// Returns the client's value of the figure, or null if the options select only a part of its records.
 const FigureValue* figure_of_line(const RunData& run, Figure figure, const std::string& client,

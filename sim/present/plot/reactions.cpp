@@ -127,12 +127,13 @@ std::vector<Reaction> reactions_of(const RunData& run) {
   return drawn;
 }
 
-bool moves_coordinator(const RunData& run, const Mark& fault) {
+std::vector<std::string> groups_without_coordinator(const RunData& run, const Mark& fault) {
+  std::vector<std::string> groups;
   for (const Reaction& reaction : stored_reactions(run))
     if (reaction.kind == ReactionKind::coordinator && reaction.cause == fault.begin &&
-        lists_name(fault.hosts, reaction.former) && !lists_name(run.other_clients, reaction.client))
-      return true;
-  return false;
+        lists_name(fault.hosts, reaction.former) && !lists_name(groups, reaction.client))
+      groups.push_back(reaction.client);
+  return groups;
 }
 
 std::string reaction_name(const RunData& run, const Reaction& reaction) {

@@ -35,8 +35,8 @@ std::string repair_name(const RunData& run, const Reaction& reaction);
 /// Returns the times of the elections and rebalances that have a cause, or none if there are more than six.
 std::vector<double> reaction_times(const RunData& run);
 
-/// Whether the fault took the role of group coordinator from its broker.
-bool moves_coordinator(const RunData& run, const Mark& fault);
+/// Returns the groups whose coordinator the fault took from its broker.
+std::vector<std::string> groups_without_coordinator(const RunData& run, const Mark& fault);
 /// Returns the leader of a partition just before a time, such as "broker 1". It is empty if no leader is known.
 std::string leader_before(const RunData& run, const std::string& partition, double time);
 

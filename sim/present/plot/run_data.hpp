@@ -41,6 +41,7 @@ struct RunData {
   std::vector<FlowData> flows;             // the worst client first; earlier releases did not record them
   double traffic_end = 0;                  // NaN if it is unknown
   std::vector<std::string> other_clients;  // they have their own columns, so this one omits their events
+  std::string own_client{};                // with `other_clients`: the one that this column shows
   bool has_pause_panel = false;            // it shows the rebalances, so the timeline omits them
   JsonValue result;  // result.json
   std::vector<FigureValue> figures;  // its list; the texts of the plots take their figures from here

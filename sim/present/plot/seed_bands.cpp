@@ -31,18 +31,22 @@ std::vector<double> peaks_at(const Points& line, const std::vector<double>& posi
 std::string range_figure(const std::vector<const DataLine*>& seeds, const PlotRow& row) {
   const Shape shape = row.shape;
   if (shape != Shape::total && seeds.front()->flow == nullptr) return "";
+  const bool is_latency = shape == Shape::send_time || shape == Shape::age;
   double low = HUGE_VAL, high = 0;
   std::size_t harmed = 0;
   for (const DataLine* line : seeds) {
-    const double value = shape == Shape::send_time ? line->flow->max
-                         : line->value != nullptr  ? static_cast<double>(line->value->amount)
-                         : shape == Shape::total   ? line->points.back().y
-                                                   : std::round(highest(line->points));
+    const double value =
+        shape == Shape::send_time ? line->flow->max
+        : shape == Shape::age
+            ? (line->value != nullptr ? static_cast<double>(line->value->amount) / 1e9 : highest(line->points))
+        : line->value != nullptr ? static_cast<double>(line->value->amount)
+        : shape == Shape::total  ? line->points.back().y
+                                 : std::round(highest(line->points));
     low = std::fmin(low, value);
     high = std::fmax(high, value);
-    harmed += shape == Shape::send_time && line->flow->has_harm() ? 1 : 0;
+    harmed += is_latency && line->flow->has_harm() ? 1 : 0;
   }
-  const char* unit = shape == Shape::send_time ? "s" : "";
+  const char* unit = is_latency ? "s" : "";
   std::string text;
   if (low <= high) {
     const DataLine& any = *seeds.front();
@@ -72,8 +76,8 @@ DataLine median_line(const std::vector<const DataLine*>& seeds, const PlotRow& r
   }
   std::vector<std::vector<double>> known(positions.size());
   for (const DataLine* line : seeds) {
-    const std::vector<double> peaks =
-        peaks_at(line->points, positions, row.shape == Shape::total || row.shape == Shape::waiting);
+    const std::vector<double> peaks = peaks_at(
+        line->points, positions, row.shape == Shape::total || row.shape == Shape::waiting || row.shape == Shape::age);
     for (std::size_t i = 0; i < peaks.size(); ++i)
       if (!std::isnan(peaks[i])) known[i].push_back(peaks[i]);
   }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/plot/flow/default_picture.hpp"
 #include "sim/present/plot/flow/other_harm.hpp"
 #include "sim/present/plot/grid.hpp"
 #include "sim/present/plot/seed_bands.hpp"
@@ -35,21 +36,6 @@ void check_clients(const std::vector<RunData>& runs, const SlideOptions& options
   }
 }
 
-// Says in one line what the names of the variants stand for. It is empty if that is obvious or too long.
-std::string variant_settings(const std::vector<RunData>& runs) {
-  constexpr double kMaxWidth = 64;  // ems
-  std::string text;
-  for (const RunData& run : runs) {
-    const std::string settings = run.presentation["variant_settings"].string();
-    std::string as_name = settings;
-    std::replace(as_name.begin(), as_name.end(), '=', '-');
-    std::replace(as_name.begin(), as_name.end(), '.', '-');
-    if (!settings.empty() && !as_name.starts_with(run.variant) && name_of(runs, run) == run.variant)
-      text += (text.empty() ? "" : "; ") + run.variant + ": " + settings;
-  }
-  return text_width(text) <= kMaxWidth ? text : "";
-}
-
 std::string heading_of(const std::vector<RunData>& runs) {
   const RunData& first = runs.front();
   if (runs.size() == 1) return first.scenario + (first.variant.empty() ? "" : " [" + first.variant + "]");
@@ -58,64 +44,51 @@ std::string heading_of(const std::vector<RunData>& runs) {
   return same_scenario ? first.scenario : std::to_string(runs.size()) + " runs side by side";
 }
 
-// The order leaves space for one more panel. That is the lag if the latency is flat although a group falls behind.
-bool waits_only_after_poll(const std::vector<RunData>& runs) {
-  bool waits = false;
-  for (const RunData& run : runs)
-    for (const FlowData& flow : run.flows) {
-      if (flow.max >= 1 || flow.has_harm()) return false;
-      waits = waits || flow.is_processed_late;
-    }
-  return waits;
-}
-
-// The curves of a slow consumer do not show why it falls behind.
-void add_capacities(const std::vector<RunData>& runs, Chart& chart) {
-  constexpr std::size_t kMaxSentences = 3;
-  for (const RunData& run : runs)
-    if (const std::string sentence = run.pictures["capacity"].string();
-        !sentence.empty() && chart.footnotes.size() < kMaxSentences)
-      chart.footnotes.push_back((runs.size() > 1 ? name_of(runs, run) + ": " : "") + sentence);
-}
-
-// The latency and the waiting records, below the panel of the summary's first problem. Queues and older results have
-// no flows, so they get the problems of the records, the consumer lag and a latency. Many runs are compared by their
-// totals.
-Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& options) {
+// Runs without flows, such as those of queues and older results, get the problems of the records, the consumer lag and
+// a latency. A real group has no latency, so it gets its problems or its committed lag.
+std::vector<PlotRow> default_rows(const std::vector<RunData>& runs, const SlideOptions& options) {
   std::vector<PlotRow> rows;
-  const auto add = [&](std::string_view plot) {
-    const std::vector<PlotRow> found = rows_of(plot, runs, options);
+  const auto add = [&](const std::vector<PlotRow>& found) {
     rows.insert(rows.end(), found.begin(), found.end());
     return !found.empty();
   };
-  const ProblemPanel problem = options.events ? ProblemPanel::none : problem_panel_of(runs, options);
-  add(kOutputProblemsPlot);
+  const auto add_plot = [&](std::string_view plot) { return add(rows_of(plot, runs, options)); };
   if (has_flows(runs) && runs.front().result["queues"].keys().empty()) {
-    const bool hides_wait = problem == ProblemPanel::order && waits_only_after_poll(runs);
-    if (!hides_wait) add(kMainLatencyPlot);
-    if (hides_wait || problem != ProblemPanel::order) add("waiting");
-    // A real group has no latency, so there is space for its committed lag.
-    const std::vector<FlowData>& flows = runs.front().flows;
-    const auto has_lines = [](const FlowData& flow) { return flow.until == "processed"; };
-    const bool has_problem =
-        std::any_of(flows.begin(), flows.end(), [](const FlowData& flow) { return !flow.until.empty(); }) &&
-        add(kRealProblemsPlot);
-    if (!has_problem && problem == ProblemPanel::none && std::any_of(flows.begin(), flows.end(), has_lines)) add("lag");
+    add(main_latency_rows(runs, options));
+    add_plot("waiting");
+    bool is_real = false, has_lines = false;
+    for (const FlowData& flow : runs.front().flows) {
+      is_real = is_real || !flow.until.empty();
+      has_lines = has_lines || flow.until == "processed";
+    }
+    if (is_real && !add_plot(kRealProblemsPlot) && has_lines) add_plot("lag");
   } else {
-    add(kProblemsPlot);
-    add("lag");
-    if (!add("end-to-end")) add("latency");
+    add_plot(kOutputProblemsPlot);
+    add_plot(kProblemsPlot);
+    add_plot("lag");
+    if (!add_plot("end-to-end")) add_plot("latency");
   }
-  if (rows.empty()) add("acknowledged");
+  if (rows.empty()) add_plot("acknowledged");
+  return rows;
+}
+
+// Many runs are compared by their totals.
+Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& options) {
+  std::vector<PlotRow> rows = default_rows(runs, options);
+  const bool has_only_flows = !rows.empty() && rows.back().lines.front().flow != nullptr;
+  if (has_only_flows && !options.events)
+    if (std::optional<Chart> picture = default_picture(rows, runs, options, problem_panel_of(runs, options)))
+      return std::move(*picture);
   const bool has_choice = options.from || options.to || !options.clients.empty();
   std::optional<Chart> chart;
-  if (runs.size() > 4 && !has_several_seeds(runs) && !has_choice && (options.events || !can_overlay(rows, runs.size())))
-    chart = bars_slide(runs, options);
-  if (!chart && !rows.empty()) chart = grid_chart(std::move(rows), runs, options, problem);
+  if (runs.size() > 4 && !has_several_seeds(runs) && !has_choice) chart = bars_slide(runs, options);
+  if (!chart && !rows.empty()) chart = grid_chart(std::move(rows), runs, options);
   if (!chart && has_choice) throw OutputError{"no chosen client sent or consumed a record in this time"};
   if (!chart) chart = values_slide(runs, options);
   if (!chart) chart = availability_slide(runs, options);
-  return chart ? std::move(*chart) : grid_chart({{"No records"}}, runs, options);
+  if (!chart) chart = grid_chart({{"No records"}}, runs, options);
+  name_other_harm(runs, options, *chart);
+  return std::move(*chart);
 }
 
 }  // namespace
@@ -180,10 +153,7 @@ Chart slide_chart(const std::vector<RunData>& runs, SlideOptions options) {
       }))
     options.plots = own;
   std::optional<Chart> chart = named_chart(runs, options);
-  const bool has_lag = !chart || std::count(options.plots.begin(), options.plots.end(), "waiting") > 0;
-  if (!chart) chart = default_chart(runs, options);
-  if (has_lag && !options.from && !options.to && options.clients.empty() && !has_several_seeds(runs))
-    add_capacities(runs, *chart);
+  if (!chart) return default_chart(runs, options);
   name_other_harm(runs, options, *chart);
   return std::move(*chart);
 }
@@ -216,7 +186,6 @@ Chart empty_slide(const std::vector<RunData>& runs, const SlideOptions& options)
     if (const std::string own = run.result["caveat"].string(); !own.empty())
       caveat = caveat.empty() || caveat == own ? own : own.substr(0, own.find(':'));  // without the runs' own times
   if (!caveat.empty()) chart.heading.insert(0, "(" + caveat + ") ");
-  chart.subheading = variant_settings(runs);
   chart.slide = true;
   chart.shape = options.height / options.width * 16 / 9;
   chart.scale = options.width / 1920;

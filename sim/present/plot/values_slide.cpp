@@ -38,8 +38,8 @@ Chart bars(const std::vector<RunData>& runs, const std::vector<ComparedMetric>& 
   double title = 0;
   for (const ComparedMetric& metric : metrics) title = std::max(title, text_width(metric.label));
   // The titles need about this many ems at zoom 1.
-  chart.zoom *= std::clamp(50 / (title * 1.15 * static_cast<double>(metrics.size()) + 1), 0.8,
-                           runs.size() > 6 || text_width(chart.subheading) > 45 ? 1 : 1.25);
+  chart.zoom *=
+      std::clamp(50 / (title * 1.15 * static_cast<double>(metrics.size()) + 1), 0.8, runs.size() > 6 ? 1 : 1.25);
   for (const ComparedMetric& metric : metrics) {
     Panel& panel = chart.panels.emplace_back();
     panel.title = metric.label;
@@ -110,7 +110,6 @@ std::optional<Chart> values_slide(const std::vector<RunData>& runs, const SlideO
     for (const auto& header : headers) names += (names.empty() ? "" : ", ") + header.first;
     headers = {{"same in all variants: " + names, ""}};
   }
-  chart.subheading.clear();
   if (rows.size() <= 5 && headers.size() <= 3) chart.zoom *= rows.size() <= 4 && headers.size() <= 2 ? 1.3 : 1.15;
   const auto drawn = [&](double pitch) {
     Chart filled = chart;

@@ -431,11 +431,13 @@ class History {
   void share_group_reached(std::string_view name, TopicPartition tp, std::int64_t next, Instant now);
   /// The group has left the first cluster, so it no longer waits for the records and partitions there.
   void group_failed_over(std::string_view name, Instant now);
-  /// The member has finished the first of these records at `first_done`, and the others `spacing` apart.
+  /// The member has finished the first of these records at `first_done`, and the others `spacing` apart. `first`
+  /// may be null, and gets those that count for `time_to_processed`.
   void processed(HostIndex member, const PolledRecords& range, Instant first_done, Duration spacing,
-                 const KeyLookup& key_of);
+                 const KeyLookup& key_of, std::vector<TimedRecords>* first = nullptr);
   /// The same of one that the application looked at by itself.
-  void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event);
+  void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event,
+                      std::vector<TimedRecords>* first = nullptr);
   void acted(HostIndex member, WorkAct act, const WorkedRecord& record, Instant now, std::uint64_t event);
   /// The member's new process uses the consumer protocol, or the classic one.
   void member_started(HostIndex member, bool consumer_protocol, Instant now);

@@ -151,8 +151,9 @@ void report_processed(World& world, const ConsumerDriver& driver, const PolledRe
   if (world.observer != nullptr && world.observer->watches_records)
     for (std::int32_t i = 0; i < range.count; ++i)
       world.observer->record_finished(world, driver.host, range.partition, range.first + i, nullptr, true);
-  world.history.processed(driver.host, range, first_done, spacing,
-                          [&world](const RecordOrigin& record) { return key_of(world, record); });
+  world.history.processed(
+      driver.host, range, first_done, spacing, [&world](const RecordOrigin& record) { return key_of(world, record); },
+      world.observer != nullptr ? world.observer->first_processed : nullptr);
 }
 
 void count_processed(World& world, ConsumerDriver& driver, std::int64_t count, Instant first_done, Duration spacing) {

@@ -156,7 +156,8 @@ class ThreadRunner {
       count_other_members(world_, driver_);
       report_finished(record, true);
       world_.history.worked_through(driver_.host, {record, key_of(world_, record.origin)}, world_.now(),
-                                    world_.scheduler.executing());
+                                    world_.scheduler.executing(),
+                                    world_.observer != nullptr ? world_.observer->first_processed : nullptr);
       mark_processed(world_, driver_, record);
       if (driver_.member.pipeline.on()) produce(world_, driver_, record);
       finish_record(thread);

@@ -4,6 +4,7 @@
 #include <boost/mp11/algorithm.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <vector>
 
 #include "core/protocol/notes.hpp"
 #include "sim/run/kernel/event.hpp"
@@ -18,6 +19,7 @@ struct Response;
 namespace kafkasim::sim {
 
 struct RecordOrigin;
+struct TimedRecords;
 struct World;
 
 /// Note::index() of a note that holds a `What`.
@@ -57,6 +59,9 @@ class EventObserver {
   virtual void record_finished(const World& /*world*/, HostIndex /*member*/, TopicPartition /*tp*/, Offset /*offset*/,
                                const RecordOrigin* /*origin*/, bool /*is_processed*/) {}
   bool watches_records = false;
+
+  /// If it is set, the run appends the records that a group has processed for the first time. The observer empties it.
+  std::vector<TimedRecords>* first_processed = nullptr;
 };
 
 }  // namespace kafkasim::sim

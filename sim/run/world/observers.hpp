@@ -16,6 +16,7 @@ class ObserverList : public EventObserver {
     watches_responses = watches_responses || observer.watches_responses;
     if (observer.watches_records) of_records_.push_back(&observer);
     watches_records = !of_records_.empty();
+    if (observer.first_processed != nullptr) first_processed = observer.first_processed;
     for (std::size_t kind = 0; kind < of_notes_.size(); ++kind)
       if (observer.watches(kind)) of_notes_[kind].push_back(&observer);
   }

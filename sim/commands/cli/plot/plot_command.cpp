@@ -90,19 +90,35 @@ class Plotter {
   std::vector<std::string> kept_;
 };
 
+// The first picture has a line of its own, so that the others do not hide it.
+void list_sweep_pictures(const std::vector<fs::path>& files, const Terminal& terminal) {
+  const auto is_png = [](const fs::path& file) { return file.extension() == ".png"; };
+  const auto png = std::find_if(files.begin(), files.end(), is_png);
+  const fs::path& first = png != files.end() ? *png : files.front();
+  std::string others;
+  for (const fs::path& file : files)
+    if (&file != &first && (is_png(file) || png == files.end())) others += " " + file.filename().string();
+  terminal.out << printable_line(first.string()) << "\n";
+  terminal.out << (others.empty() ? "also as SVG" : "also there, and all as SVG:" + others) << "\n";
+}
+
 // Publishes and lists the pictures, and returns the exit status.
-int finish_plots(Plotter& plotter, bool whole, bool replace, const std::string& directory, const Terminal& terminal) {
+int finish_plots(Plotter& plotter, bool whole, bool is_sweep, const std::string& directory, const Terminal& terminal) {
   if (!whole) {
     terminal.err << "kafkasim: interrupted; no plot was changed\n";
     return exit_code::interrupted;
   }
   if (plotter.drawn().empty()) throw OutputError{directory + ": contains no data to plot"};
-  if (const std::string aside = plotter.publish(replace); !aside.empty())
+  // The directory of a sweep may have pictures with other values, which no longer match its runs.
+  if (const std::string aside = plotter.publish(is_sweep); !aside.empty())
     terminal.err << "the plots from an earlier release were moved to " << aside << "\n";
   for (const std::string& picture : plotter.kept())
     terminal.err << printable_line((fs::path{directory} / picture).string())
                  << ": not replaced, because kafkasim did not write it or it was modified; move it to get a new plot\n";
-  for (const fs::path& picture : plotter.drawn()) terminal.out << printable_line(picture.string()) << "\n";
+  if (is_sweep)
+    list_sweep_pictures(plotter.drawn(), terminal);
+  else
+    for (const fs::path& picture : plotter.drawn()) terminal.out << printable_line(picture.string()) << "\n";
   return exit_code::holds;
 }
 
@@ -110,10 +126,10 @@ int plot_sweep(const std::string& directory, const Terminal& terminal) {
   const SweepPictures pictures = pictures_of(read_estimates(directory));
   for (const std::string& note : pictures.notes) terminal.err << "kafkasim: " << printable_line(note) << "\n";
   std::vector<Plot> plots;
+  if (pictures.overview) plots.push_back({"overview", lay_out(*pictures.overview), "run"});
   for (const SweepChart& chart : pictures.charts) plots.push_back(sweep_plot(chart));
   Plotter plotter{directory, terminal};
   const bool whole = plotter.draw_all(plots, "");
-  // The directory may have pictures of a sweep with other values, which no longer match its runs.
   return finish_plots(plotter, whole, true, directory, terminal);
 }
 

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "sim/present/plot/plot_table.hpp"
 #include "sim/present/plot/run_data.hpp"
 
 namespace kafkasim::sim {
@@ -109,58 +110,46 @@ Points FlowData::latency_line(LatencyColumn column, double first, double last) c
   return line;
 }
 
-Points FlowData::top_line(double first, double last) const {
-  Points top = waiting_line(lost, first, last, is_group ? in_log : in_producer);
-  const Points unsent = waiting_line(in_producer, first, last);
-  for (std::size_t i = 0; i < top.size(); ++i) top[i].y = std::max(top[i].y, unsent[i].y);
-  return top;
-}
-
 Points FlowData::waiting_line(std::size_t places, double first, double last, Place first_place) const {
   Points line;
-  Curve::Point before{HUGE_VAL, 0};
   for (const std::vector<double>& row : waiting) {
-    Curve::Point point{row[0], 0};
-    for (std::size_t place = first_place; place <= places; ++place) point.y += row[place];
-    for (const double edge : {first, last})
-      if (before.x < edge && edge < point.x)
-        line.push_back({edge, std::lerp(before.y, point.y, (edge - before.x) / (point.x - before.x))});
-    if (point.x >= first && point.x <= last) line.push_back(point);
-    before = point;
+    line.push_back({row[0], 0});
+    for (std::size_t place = first_place; place <= places; ++place) line.back().y += row[place];
   }
-  return line;
+  return part_of_line(line, first, last);
 }
 
 std::vector<FlowData> read_flows(const JsonValue& document) {
   std::vector<FlowData> flows;
   for (const JsonValue& client : document["clients"].elements()) {
-    const JsonValue slow = client["slow_partitions"];
     const auto colour = static_cast<std::size_t>(client["colour"].unsigned_integer().value_or(0));
-    FlowData flow{
-        .name = client["name"].string(),
-        .latency_figure = client["latency_figure"].string(),
-        .waiting_figure = client["waiting_figure"].string(),
-        .until = client["until"].string(),
-        .is_group = client["kind"].string() == "group",
-        .consumed = client["consumed"].text() == "true",
-        .is_processed_late = client["is_processed_late"].text() == "true",
-        .has_dots = client["dots"].text() != "false",
-        .colour = colour > 0 ? palette_colour(colour - 1) : 0,
-        .start_up_end = std::fmax(0, number_of(client["start_up_end_s"])),
-        .max = number_of(client["max_s"]),
-        .max_lag = number_of(client["max_lag"]),
-        .max_backlog = number_of(client["max_backlog"]),
-        .max_in_producer = number_of(client["max_in_producer"]),
-        .in_transit_from = number_of(client["in_transit_from_s"]),
-        .latency = number_rows(client["latency"], FlowData::kLatencyColumns),
-        .waiting = waiting_rows_of(client),
-        .lag_gaps = read_periods(client["lag_gaps"]),
-        .slow_partitions = {number_of(slow["from_s"]), number_of(slow["to_s"]), false, slow["label"].string()}};
+    FlowData flow{.name = client["name"].string(),
+                  .latency_figure = client["latency_figure"].string(),
+                  .waiting_figure = client["waiting_figure"].string(),
+                  .until = client["until"].string(),
+                  .is_group = client["kind"].string() == "group",
+                  .consumed = client["consumed"].text() == "true",
+                  .is_processed_late = client["is_processed_late"].text() == "true",
+                  .has_dots = client["dots"].text() != "false",
+                  .colour = colour > 0 ? palette_colour(colour - 1) : 0,
+                  .start_up_end = std::fmax(0, number_of(client["start_up_end_s"])),
+                  .max = number_of(client["max_s"]),
+                  .max_lag = number_of(client["max_lag"]),
+                  .max_backlog = number_of(client["max_backlog"]),
+                  .max_in_producer = number_of(client["max_in_producer"]),
+                  .in_transit_from = number_of(client["in_transit_from_s"]),
+                  .latency = number_rows(client["latency"], FlowData::kLatencyColumns),
+                  .waiting = waiting_rows_of(client),
+                  .lag_gaps = read_periods(client["lag_gaps"]),
+                  .age_until = client["age_until"].string(),
+                  .has_several_partitions = number_of(client["partitions"]) > 1};
+    for (const std::vector<double>& row : number_rows(client["age"], 2)) flow.age.push_back({row[0], row[1]});
     for (std::vector<double>& row : flow.latency)
       for (double& value : row) value = value < 0 ? HUGE_VAL : value;
     for (const JsonValue& mark : client["marks"].elements())
       flow.outcomes.push_back({mark["kind"].string(), mark["label"].string(), read_periods(mark["times"]),
-                               stored_figure(mark["figure"].string(), mark["records"])});
+                               stored_figure(mark["figure"].string(), mark["records"]),
+                               mark["still_waits"].text() == "true"});
     flows.push_back(std::move(flow));
   }
   return flows;

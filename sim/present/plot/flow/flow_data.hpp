@@ -19,6 +19,7 @@ struct FlowData {
     std::string kind, label;
     std::vector<Mark> times{};
     FigureValue figure{};  // that the label states, if any
+    bool still_waits = false;  // its records had not arrived at the end, but they could
 
     bool never_arrives() const { return kind == "lost" || kind == "failed" || kind == "missing"; }
   };
@@ -38,7 +39,9 @@ struct FlowData {
   std::vector<std::vector<double>> waiting{};  // the time, and the records in each Place
   std::vector<Outcome> outcomes{};
   std::vector<Mark> lag_gaps{};
-  Mark slow_partitions{};  // its label may be empty
+  Points age{};             // of the oldest unfinished record; earlier releases did not record it
+  std::string age_until{};  // see Flow::age_until
+  bool has_several_partitions = false;
 
   bool has_harm() const;
   /// The end of the drawn latencies, at most `last`.
@@ -49,8 +52,6 @@ struct FlowData {
   Points latency_line(LatencyColumn column, double first, double last) const;
   /// The sum of the places from `first_place` up to the one with this number.
   Points waiting_line(std::size_t places, double first, double last, Place first_place = in_producer) const;
-  /// The top of the drawn areas. The records that wait in a producer are not stacked on the lag of a group.
-  Points top_line(double first, double last) const;
   /// The lag of a group, or the records that wait in a producer.
   Points own_waiting_line(double first, double last) const {
     return is_group ? waiting_line(in_consumer, first, last, in_log) : waiting_line(in_producer, first, last);

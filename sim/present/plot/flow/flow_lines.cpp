@@ -5,9 +5,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/message.hpp"
-#include "sim/present/files/figure_lines.hpp"
-#include "sim/present/files/flow_figures.hpp"
-#include "sim/present/plot/key_metrics.hpp"
+#include "sim/present/plot/line_styles.hpp"
 #include "sim/present/plot/plot_table.hpp"
 
 namespace kafkasim::sim {
@@ -45,18 +43,18 @@ std::string latency_figure(const FlowData& flow, const SlideOptions& options) {
          (!is_part && flow.start_up_end > 0 ? say("picture.after-start-up") : "");
 }
 
-// `lag` is the figure of the whole run, or null.
-std::string waiting_figure(const FlowData& flow, const FigureValue* lag, const SlideOptions& options) {
-  if (!options.from && !options.to && flow.max_in_producer >= 0) return flow.waiting_figure;
-  if (lag != nullptr) return labelled_amount(lag->figure, lag->amount);
-  const double peak = highest(flow.own_waiting_line(options.from.value_or(0), options.to.value_or(HUGE_VAL)));
-  return say(flow.is_group ? "picture.waiting.lag" : "picture.waiting.in-producer",
-             {{"records", value_text(std::round(peak), "")}});
-}
-
-const char* waiting_title(bool has_group, bool waits_in_producer, bool has_loss) {
-  if (!has_group) return has_loss ? "Sent, but not acknowledged, or lost" : "Sent, but not acknowledged";
-  return waits_in_producer ? "Lag and records waiting in the producer" : "Lag";
+// The summary's lag has the records that the group will process again, and so has the series of the backlog. That
+// series also has lost records until their log is truncated, so it is used for them only if they are in the peak.
+Points lag_line(const RunData& run, const FlowData& flow, double first, double last) {
+  const bool has_series = flow.until.empty() && run.backlog.column(flow.name) < run.backlog.names.size();
+  bool has_loss = false;
+  for (const FlowData::Outcome& outcome : flow.outcomes) has_loss = has_loss || outcome.kind == "lost";
+  if (!flow.is_group || !has_series ||
+      (has_loss && highest(flow.own_waiting_line(0, HUGE_VAL)) >= 0.98 * flow.max_backlog))
+    return flow.own_waiting_line(first, last);
+  Points line = run.points(&RunData::backlog, flow.name);
+  std::erase_if(line, [](const Curve::Point& point) { return std::isnan(point.y); });
+  return part_of_line(line, first, last);
 }
 
 const char* latency_title(bool has_group, bool has_producer) {
@@ -65,72 +63,92 @@ const char* latency_title(bool has_group, bool has_producer) {
                       : "End-to-end latency by send time";
 }
 
-DataLine flow_line(const std::vector<RunData>& runs, std::size_t run, const FlowData& flow, bool is_waiting,
+Figure peak_figure(const FlowData& flow, Shape shape) {
+  if (shape == Shape::waiting) return Figure::peak_lag;
+  if (!flow.is_group) return Figure::max_latency;
+  return shape == Shape::age && flow.age_until == "processed" ? Figure::max_time_to_processed : Figure::max_end_to_end;
+}
+
+DataLine flow_line(const std::vector<RunData>& runs, std::size_t run, const FlowData& flow, Shape shape,
                    const SlideOptions& options) {
   const double first = options.from.value_or(0), last = options.to.value_or(HUGE_VAL);
-  const Figure peak = is_waiting ? Figure::peak_lag : flow.is_group ? Figure::max_end_to_end : Figure::max_latency;
-  const FigureValue* value = figure_of_line(runs[run], peak, flow.name, options);
-  return {.run = run,
-          .client = flow.name,
-          .quantity = !is_waiting     ? "slowest record"
-                      : flow.is_group ? "lag"
-                                      : "waiting in the producer",
-          .points = is_waiting ? flow.top_line(first, last) : flow.latency_line(FlowData::maximum, first, last),
-          .colour = is_waiting ? 0 : Hue::latency,
-          .flow = &flow,
-          .figure = is_waiting ? waiting_figure(flow, value, options) : latency_figure(flow, options),
-          .value = value};
+  DataLine line{.run = run,
+                .client = flow.name,
+                .quantity = "slowest record",
+                .points = {},
+                .colour = Hue::latency,
+                .flow = &flow};
+  line.value = figure_of_line(runs[run], peak_figure(flow, shape), flow.name,
+                              shape == Shape::send_time ? options : SlideOptions{});
+  if (shape == Shape::send_time) {
+    line.points = flow.latency_line(FlowData::maximum, first, last);
+    line.figure = latency_figure(flow, options);
+  } else if (shape == Shape::age) {
+    line.quantity = "oldest record";
+    line.points = part_of_line(flow.age, first, last);
+  } else {
+    line.quantity = flow.is_group ? "lag" : "in the producer";
+    line.colour = flow.is_group ? Hue::in_log : Hue::in_producer;
+    line.points = lag_line(runs[run], flow, first, last);
+  }
+  return line;
+}
+
+std::string age_title(const PlotRow& row) {
+  std::string step = row.lines.front().flow->age_until;
+  bool has_partitions = false;
+  for (const DataLine& line : row.lines) {
+    has_partitions = has_partitions || line.flow->has_several_partitions;
+    if (line.flow->age_until != step) step = "finished";
+  }
+  return "Latency: age of the oldest un" + step + " record" + (has_partitions ? " (worst partition)" : "");
+}
+
+// Without witness lines, a real group does not show what it has processed.
+std::string waiting_title(const PlotRow& row) {
+  for (const DataLine& line : row.lines)
+    if (const std::string& until = line.flow->until; !until.empty() && until != "processed")
+      return row.lines.size() == 1 ? "Lag (in the log, but not " + until + ")"
+                                   : "Lag (without witness lines: not committed or not fetched)";
+  return "Records that wait";
 }
 
 }  // namespace
 
+Points part_of_line(const Points& line, double first, double last) {
+  Points part;
+  for (std::size_t i = 0; i < line.size(); ++i) {
+    for (const double edge : {first, last})
+      if (const Curve::Point& before = line[i > 0 ? i - 1 : 0]; before.x < edge && edge < line[i].x)
+        part.push_back({edge, std::lerp(before.y, line[i].y, (edge - before.x) / (line[i].x - before.x))});
+    if (line[i].x >= first && line[i].x <= last) part.push_back(line[i]);
+  }
+  return part;
+}
+
 PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options) {
-  const bool is_waiting = plot == "waiting";
-  const double first = options.from.value_or(0), last = options.to.value_or(HUGE_VAL);
-  PlotRow row{"", is_waiting ? Shape::waiting : Shape::send_time};
-  bool has_group = false, has_producer = false, waits_in_producer = false, has_loss = false, ends_early = false;
+  PlotRow row{"", plot == "waiting" ? Shape::waiting : plot == kAgePlot ? Shape::age : Shape::send_time};
+  bool has_group = false, has_producer = false, ends_early = false;
   for (std::size_t r = 0; r < runs.size(); ++r)
     for (const FlowData& flow : runs[r].flows) {
-      const bool is_wanted = is_waiting || plot == kMainLatencyPlot ? is_main_flow(flow, runs, options)
-                                                                    : flow.is_group == (plot == "end-to-end");
+      const bool is_wanted = plot == "end-to-end" || plot == "latency" ? flow.is_group == (plot == "end-to-end")
+                                                                       : is_main_flow(flow, runs, options);
       if (!is_wanted || !options.includes_instance_of(flow.name)) continue;
-      if (flow.latency.empty() && !(is_waiting && flow.max_backlog > 0)) continue;
+      if (flow.latency.empty() && !(row.shape == Shape::waiting && flow.max_backlog > 0)) continue;
       (flow.is_group ? has_group : has_producer) = true;
       ends_early = ends_early || flow.is_processed_late;
-      has_loss = has_loss || (!flow.outcomes.empty() && flow.outcomes.front().kind == "lost");
-      if (is_waiting) {
-        const double in_producer = highest(flow.waiting_line(FlowData::in_producer, first, last));
-        waits_in_producer =
-            waits_in_producer || is_notable_in_producer(std::llround(in_producer),
-                                                        std::llround(highest(flow.own_waiting_line(first, last))));
-      }
-      row.lines.push_back(flow_line(runs, r, flow, is_waiting, options));
-      row.has_dots = row.has_dots || (!is_waiting && flow.has_dots);
+      row.lines.push_back(flow_line(runs, r, flow, row.shape, options));
+      row.has_dots = row.has_dots || (row.shape == Shape::send_time && flow.has_dots);
     }
+  if (row.lines.empty()) return row;
   std::map<std::string, std::size_t> places;  // the clients have the same order in all runs
   for (const DataLine& line : row.lines) places.try_emplace(line.client, places.size());
   stable_order(row.lines, [&](const DataLine& a, const DataLine& b) { return places[a.client] < places[b.client]; });
-  row.title = is_waiting ? waiting_title(has_group, has_producer || waits_in_producer, has_loss)
-                         : latency_title(has_group, has_producer);
-  if (is_waiting && !has_producer)
-    for (const DataLine& line : row.lines)
-      if (const std::string& until = line.flow->until; !until.empty() && until != "processed")
-        row.title = row.lines.size() == 1 ? "Lag (in the log, but not " + until + ")"
-                                          : "Lag (without witness lines: not committed or not fetched)";
-  if (!is_waiting && ends_early && !has_producer) row.title = "End-to-end latency until poll(), by send time";
+  row.title = row.shape == Shape::age       ? age_title(row)
+              : row.shape == Shape::waiting ? waiting_title(row)
+              : ends_early && !has_producer ? "End-to-end latency until poll(), by send time"
+                                            : latency_title(has_group, has_producer);
   return row;
-}
-
-void keep_own_waiting_records(PlotRow& row, const SlideOptions& options) {
-  if (row.shape != Shape::waiting) return;
-  bool has_group = false, has_producer = false;
-  for (DataLine& line : row.lines) {
-    if (line.flow == nullptr) return;
-    (line.flow->is_group ? has_group : has_producer) = true;
-    line.points = line.flow->own_waiting_line(options.from.value_or(0), options.to.value_or(HUGE_VAL));
-  }
-  if (!row.lines.empty() && row.lines.front().flow->until.empty())
-    row.title = waiting_title(has_group, has_producer, false);
 }
 
 }  // namespace kafkasim::sim

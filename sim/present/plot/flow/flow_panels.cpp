@@ -128,54 +128,6 @@ void draw_latencies(const FlowData& flow, bool as_dots, PanelScale scale, Panel&
   (as_dots ? draw_latency_dots : draw_latency_band)(flow, scale, panel, legend);
 }
 
-void label_slow_partitions(const FlowData& flow, PanelScale scale, Panel& panel) {
-  const Mark& slow = flow.slow_partitions;
-  if (slow.label.empty() || flow.latency.empty() || !(slow.begin >= scale.x.low && slow.end <= scale.x.high)) return;
-  if (!label_period(slow, slow.label, Hue::latency, {0.5, 0.35, 0.65}, scale, panel) &&
-      !label_period({slow.end, flow.latency.back()[FlowData::to], false, ""}, slow.label, Hue::latency, {0.88}, scale,
-                    panel))
-    panel.notes.push_back(slow.label);
-}
-
-void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend) {
-  static constexpr std::pair<int, const char*> kPlaces[] = {{Hue::in_producer, "waiting in the producer"},
-                                                            {Hue::in_log, "lag"},
-                                                            {Hue::in_consumer, "lag after poll(), in the consumer"},
-                                                            {Hue::not_delivered, "never processed"},
-                                                            {Hue::failed, "failed"},
-                                                            {Palette::light_red, "lost"}};
-  const Axis y = panel.y.value_or(Axis{});
-  const Points total = flow.waiting_line(std::size(kPlaces), scale.x.low, scale.x.high);
-  const bool is_blocked = std::any_of(flow.outcomes.begin(), flow.outcomes.end(),
-                                      [](const FlowData::Outcome& outcome) { return outcome.kind == "blocked"; });
-  // The first place is on top, so the records that stay missing form the base.
-  Points upper = total;
-  for (std::size_t place = 0; place < std::size(kPlaces); ++place) {
-    Points lower = flow.waiting_line(place + 1, scale.x.low, scale.x.high);
-    double thickness = 0;
-    for (std::size_t i = 0; i < lower.size(); ++i) {
-      lower[i].y = total[i].y - lower[i].y;
-      thickness = std::max(thickness, upper[i].y - lower[i].y);
-    }
-    if (thickness > y.high / (place == 0 ? 50 : 200)) {  // each record is in the producer for a moment
-      if (place == 0 && flow.is_group) {                 // it lies behind the lag, so its edge is also a line
-        const Points edge = flow.waiting_line(FlowData::in_producer, scale.x.low, scale.x.high);
-        Points base = edge;
-        for (Curve::Point& point : base) point.y = 0;
-        add_band(base, edge, {Hue::in_producer, {}}, panel);
-        add_curve({Stroke::medium, Hue::in_producer, edge}, -1, panel);
-      } else {
-        add_band(lower, upper, {kPlaces[place].first, {}}, panel);
-      }
-      const char* name = place + 1 == FlowData::never_processed && !flow.is_group ? "dropped"
-                         : place == 0 && is_blocked ? "waiting in the producer, or for a blocked send()"
-                                                    : kPlaces[place].second;
-      add_once({Stroke::square, kPlaces[place].first, name}, legend);
-    }
-    upper = std::move(lower);
-  }
-}
-
 void label_lag_gaps(const FlowData& flow, bool is_only_line, PanelScale scale, Panel& panel) {
   if (std::isnan(flow.max_lag)) return;
   for (const Mark& gap : flow.lag_gaps) {

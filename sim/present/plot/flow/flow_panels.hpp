@@ -1,4 +1,4 @@
-// Draws the flow of one client in full: its latency by send time, and the places in which its records wait.
+// Draws the latency of one client by send time, with the outcomes of its records.
 #pragma once
 
 #include <string>
@@ -15,15 +15,12 @@ inline constexpr std::size_t kSteadyRows = 12;
 struct PanelScale {
   const Axis& x;
   double em = 0;
+  double lines = 8;  // of labels that fit one below the other
 };
 
-// The panel has its vertical axis. Each function adds the missing entries to `legend`.
+/// The panel has its vertical axis. The function adds the missing entries to `legend`.
 void draw_latencies(const FlowData& flow, bool as_dots, PanelScale scale, Panel& panel,
                     std::vector<LegendEntry>& legend);
-void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend);
-
-/// Says how many partitions have the slowest records. Its threshold depends on the run, so it suits no comparison.
-void label_slow_partitions(const FlowData& flow, PanelScale scale, Panel& panel);
 
 /// Explains each gap in the consumer lag: within the gap if the text fits, and otherwise in a note.
 void label_lag_gaps(const FlowData& flow, bool is_only_line, PanelScale scale, Panel& panel);

@@ -36,8 +36,10 @@ std::string replica_role_at_fault(const RunData& run, const Mark& mark) {
 
 std::string role_at_fault(const RunData& run, const Mark& mark) {
   const std::string role = replica_role_at_fault(run, mark);
-  if (!mark.fault || !mark.hosts.front().starts_with("broker ") || !moves_coordinator(run, mark)) return role;
-  return role + (role.empty() ? "" : ", ") + "group coordinator";
+  const std::vector<std::string> groups = groups_without_coordinator(run, mark);
+  if (!mark.fault || !mark.hosts.front().starts_with("broker ") || groups.empty()) return role;
+  const bool is_one_of_several = groups.size() == 1 && run.result["groups"].keys().size() > 1;
+  return role + (role.empty() ? "" : ", ") + (is_one_of_several ? "coordinator of " + groups[0] : "group coordinator");
 }
 
 int reaction_rank(ReactionKind kind, bool is_in_all_runs) {
@@ -92,7 +94,7 @@ LaneEvent entry_event(std::span<const RunData> runs, const Mark& mark, const std
   if (std::any_of(marks.begin(), marks.end(),
                   [&](const Mark& other) { return other.verb == mark.verb && other.hosts != mark.hosts; }))
     event.series = (host.starts_with("broker ")           ? "a broker"
-                    : host.find('/') != std::string::npos ? "one of " + without_instance(host)
+                    : host.find('/') != std::string::npos ? "an instance of " + without_instance(host)
                                                           : host) +
                    effect;
   const std::string role = marks.size() > kMaxMarksWithRoles ? "" : role_at_fault(runs.front(), mark);

@@ -31,13 +31,12 @@ std::vector<Panel> pause_panels(std::span<const RunData> columns, const SlideOpt
     panel.height = std::min(kHighestPanel, std::max(rows * kRowHeight, std::min(rows * 1.5, 6.3)));
     // The columns can have their rows in different orders.
     draw_pause_rows(chart, scale, columns[i].last, columns.size() == 1, panel, legend);
-    std::string figure = chart["count"].string();
-    if (number_of(chart["pauses"]) > 0)
-      figure += " in " + chart["partitions"].string() + "; " + std::string{row_of(Figure::pause).label} + ": " +
-                short_seconds(number_of(chart["longest_s"])) + "; " + std::string{row_of(Figure::pause_sum).label} +
-                ": " + chart["sum"].string();
+    std::string figure;  // several columns have their figures above them
+    if (columns.size() == 1)
+      figure = std::string{row_of(Figure::pause).label} + ": " + short_seconds(number_of(chart["longest_s"])) + "; " +
+               std::string{row_of(Figure::pause_sum).label} + ": " + chart["sum"].string();
     if (pause_charts(columns[i], options).size() > 1)
-      figure.insert(0, columns[i].label_of(chart["group"].string()) + ": ");
+      figure.insert(0, columns[i].label_of(chart["group"].string()) + (figure.empty() ? "" : ": "));
     panel.notes = wrapped_items({figure, chart["note"].string()}, 0.85 * (scale.x.high - scale.x.low) / scale.em + 1);
   }
   panels.front().caption = "Partition pauses";

@@ -153,7 +153,7 @@ void draw_pause_rows(const JsonValue& chart, PanelScale scale, double end, bool 
   add_once({Stroke::square, Hue::pause, "paused"}, legend);
   for (const Box& box : panel.boxes)
     if (box.colour == Hue::owner_busy)
-      add_once({Stroke::square, Hue::owner_busy, "kept, but its owner is in a listener (not in the sum)"}, legend);
+      add_once({Stroke::square, Hue::owner_busy, "its owner is in a rebalance listener"}, legend);
 }
 
 }  // namespace kafkasim::sim

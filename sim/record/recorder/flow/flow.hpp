@@ -32,6 +32,12 @@ struct WaitingRow {
   std::int64_t in_consumer = 0;           // the part of `in_log` that waits for a worker thread, or that one processes
 };
 
+/// At the time `at`, the oldest record that was sent and is not finished has this age.
+struct AgePoint {
+  Instant at{};
+  Duration age{};
+};
+
 /// The send times of records that share an outcome, or the times in which send() was blocked.
 struct FlowMark {
   const char* kind = "";  // see series/flow.json in docs/reference/results.md
@@ -40,6 +46,7 @@ struct FlowMark {
   bool in_transit = false;       // its records were still on their way when the run ended
   Figure figure = Figure::none;  // the figure that counts such records
   std::int64_t records = 0;
+  bool still_waits = false;  // all its records could still arrive
 };
 
 /// The records of a producer with all its instances, or the records for a group.
@@ -55,6 +62,10 @@ struct Flow {
   Message note{};              // on something that the lines cannot show
   FlowMark slow_partitions{};  // its period reaches from the first to the last of the slowest records
   std::vector<WaitingRow> waiting{};
+  /// The corners of a line. A record counts until its step of `age_until`, and not at all if it never gets there.
+  std::vector<AgePoint> age{};
+  const char* age_until = "acknowledged";  // or "delivered" or "processed"
+  std::int64_t partitions = 0;             // of a group
   std::vector<LagGap> lag_gaps{};
   std::vector<std::int64_t> lag{};  // at Flows::sample_times; -1 if it is unknown
   /// Only of a real group, which has no latency: its records wait until they are "processed", "committed" or "fetched".

@@ -14,6 +14,16 @@
 
 namespace kafkasim::sim {
 
+/// The slowest of some records.
+struct LongestWait {
+  Instant sent{};
+  Duration wait{-1};  // negative if there is no record
+
+  void add(Instant record_sent, Instant reached) {
+    if (reached - record_sent > wait) *this = {record_sent, reached - record_sent};
+  }
+};
+
 struct FlowInterval {
   enum Count : std::uint8_t {
     // The records that were sent in the interval. A lost or failed record may have been delivered.
@@ -44,6 +54,7 @@ struct FlowInterval {
   };
   std::array<std::int64_t, kCounts> counts{};
   CoarseHistogram latencies;  // of the records that were sent in it
+  LongestWait to_arrive, to_process;  // of the same records
 };
 
 struct FlowCounts {
@@ -52,6 +63,7 @@ struct FlowCounts {
   std::int64_t pending = 0, dropped = 0;  // undelivered records without a response; `dropped`: their process has ended
   std::int64_t copies = 0;                // as the metric `duplicated` counts them
   std::int64_t passed = 0;                // records that the group has skipped or left unprocessed
+  std::int64_t unfinished = 0;            // records that still wait for their arrival at the end
   IdMap<HostIndex, IntervalSet> received{};  // the records that a group has got from each producer with `resend.after`
 
   std::int64_t total(FlowInterval::Count count) const;
@@ -73,5 +85,8 @@ std::vector<LatencyRow> latency_rows(const FlowGrid& grid, const FlowCounts& cli
 /// Keeps the lowest and the highest row of each part of the time, and the last row.
 std::vector<WaitingRow> extreme_rows(const std::vector<WaitingRow>& rows, Duration part);
 std::vector<WaitingRow> waiting_rows(const FlowGrid& grid, const FlowCounts& client);
+/// `step` selects the end of a record's wait. `is_drained`: no record waits at the end of the run.
+std::vector<AgePoint> age_line(const FlowGrid& grid, const FlowCounts& client, LongestWait FlowInterval::* step,
+                               bool is_drained);
 
 }  // namespace kafkasim::sim

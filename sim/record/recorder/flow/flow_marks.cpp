@@ -82,7 +82,9 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
                                    std::move(edges), false, figure, records});
     return records;
   };
+  client.unfinished = std::min(client.total(missing), reasons.unread + client.pending);
   if (reasons.skipped + client.dropped == 0 && are_in_transit(grid, client)) {
+    client.unfinished = 0;
     if (grid.edges.back() - flow_periods(grid, client, missing).front() > grid.shown / 50 &&
         add("omitted", missing, "flow.in-transit", client.total(missing)) > 0)
       client.flow.marks.back().in_transit = true;
@@ -97,6 +99,7 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
   harmed += add("failed", failed, "flow.failed", client.total(failed), Figure::failed);
   harmed += add("missing", missing, missing_label(client, reasons, client.total(missing)), client.total(missing),
                 client.total(missing) == reasons.skipped ? Figure::skipped : Figure::none);
+  if (client.unfinished > 0 && client.unfinished == client.total(missing)) client.flow.marks.back().still_waits = true;
   add("omitted", resent, "flow.resent", client.total(resent));
   add("duplicated", duplicated, "flow.duplicated", client.copies, Figure::duplicated);
   if (client.total(before_start) * 8 > client.total(sent))  // the shaded start-up stands for a smaller share

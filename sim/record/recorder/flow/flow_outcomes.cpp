@@ -72,6 +72,7 @@ FlowRecorder::FlowRecorder(const World& world, const FileChoice& range)
       planned_{world.scenario().duration.value_or(Duration{})} {
   if (range_.to == kNever) range_.to = kStart + planned_;
   next_ = next_edge(kStart);
+  first_processed = &processed_;
   for (const GroupSpec& group : world.scenario().consumers) clients_.push_back({{group.name, true}});
   for (const auto& [host, history] : world.history.producers()) {
     const std::string name = without_instance(world.hosts[host].name);
@@ -226,6 +227,7 @@ void FlowRecorder::add_slow_partitions(std::size_t group, Flow& flow) const {
 
 Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const LagMeter& lag, const FaultSeries* faults) {
   const View view{world};
+  add_processed(world);
   sample(view);
   for (const auto& [host, sender] : senders_) add_outcomes(world, host, verdict);
   for (const GroupLag& group : view.lag_cache().groups)
@@ -249,7 +251,17 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
       if (row.slowest_arrived != kNeverArrives && (started >= flow.latency.back().to || row.to > started))
         flow.slowest = std::max(flow.slowest, row.slowest_arrived);
     flow.waiting = waiting_rows(grid, clients_[i]);
-    if (flow.is_group) flow.lag_gaps = lag.gaps(i);
+    // A group that has failed over has no simulated application.
+    const bool processes = flow.is_group && !world.scenario().mirror &&
+                           view.history().group(flow.name)->time_to_processed.slowest() != nullptr;
+    const auto& last = flow.waiting.back().records;
+    flow.age = age_line(grid, clients_[i], processes ? &FlowInterval::to_process : &FlowInterval::to_arrive,
+                        last[WaitingRow::in_producer] + last[WaitingRow::in_log] == 0);
+    if (flow.is_group) {
+      flow.age_until = processes ? "processed" : "delivered";
+      flow.partitions = std::ssize(view.lag_cache().groups[i].parts);
+      flow.lag_gaps = lag.gaps(i);
+    }
     if (flow.is_group && Duration{clients_[i].total(FlowInterval::blocked_ns)} < 1s) add_slow_partitions(i, flow);
     flows.clients.push_back(std::move(flow));
   }

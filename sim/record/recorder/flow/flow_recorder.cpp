@@ -62,7 +62,10 @@ void FlowRecorder::add(FlowCounts& client, RecordRun run, FlowInterval::Count co
     const bool is_split = i + 1 < edges_.size() && last >= edges_[i + 1];
     const auto part =
         is_split ? static_cast<std::int32_t>((edges_[i + 1] - run.handed_over - 1ns) / run.spacing + 1) : run.count;
-    if (arrival != kNever) client.intervals[i].latencies.add_run(arrival - run.handed_over, run.spacing, part);
+    if (arrival != kNever) {
+      client.intervals[i].latencies.add_run(arrival - run.handed_over, run.spacing, part);
+      client.intervals[i].to_arrive.add(run.handed_over, arrival);
+    }
     (arrival == kNever ? client.intervals[i] : client.intervals.back()).counts[count] += part;
     run.pass(part);
   }
@@ -73,7 +76,26 @@ std::vector<FlowRecorder::Reader>& FlowRecorder::readers_of(const World& world, 
   return found != readers_.end() ? found->second : add_readers(world, tp);
 }
 
+// Within a run of records, the wait grows or falls evenly, so the slowest record of an interval is its first or last.
+void FlowRecorder::add_processed(const World& world) {
+  for (const TimedRecords& records : processed_) {
+    FlowCounts& client = clients_[View{world}.consumer_driver(records.member)->group];
+    for (std::int64_t first = 0, last = 0; first < records.count; first = last + 1) {
+      const Instant sent = records.sent + records.send_spacing * first;
+      const std::size_t i = interval_at(sent);
+      last = records.count - 1;
+      if (i + 1 < edges_.size() && records.send_spacing > Duration{})
+        last = std::min(last, first + (edges_[i + 1] - sent - 1ns) / records.send_spacing);
+      for (const std::int64_t k : {first, last})
+        client.intervals[i].to_process.add(records.sent + records.send_spacing * k,
+                                           records.reached + records.spacing * k);
+    }
+  }
+  processed_.clear();
+}
+
 void FlowRecorder::executing(const World& world, std::uint64_t /*number*/, const Event& event) {
+  if (!processed_.empty()) add_processed(world);
   for (; next_ <= event.at; next_ = next_edge(next_)) {
     sample(View{world, next_ - 1ns});
     edges_.push_back(next_);

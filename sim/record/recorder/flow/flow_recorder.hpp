@@ -9,6 +9,7 @@
 #include "sim/record/recorder/fault_series.hpp"
 #include "sim/record/recorder/file_choice.hpp"
 #include "sim/record/recorder/flow/flow_counts.hpp"
+#include "sim/run/history/deliveries/record_latency.hpp"
 #include "sim/run/history/interval_set.hpp"
 #include "sim/run/world/observer.hpp"
 
@@ -59,6 +60,7 @@ class FlowRecorder : public EventObserver {
   std::vector<Reader>& readers_of(const World& world, TopicPartition tp);
   /// The batches that have no acknowledgement, or that have lost or duplicated records.
   static std::vector<PayloadId> unusual_batches(const ProducerHistory& history, const ProducerVerdict& judged);
+  void add_processed(const World& world);
   void sample(const View& view);
   void sample_producers(const View& view);
 
@@ -82,6 +84,7 @@ class FlowRecorder : public EventObserver {
   Instant next_{}, last_send_ = kEarliest;
   std::vector<FlowCounts> clients_;  // the groups in the order of the scenario, and then the producers
   DenseMap<HostIndex, Sender> senders_;
+  std::vector<TimedRecords> processed_;  // since the last event
   PartitionMap<std::vector<Reader>> readers_;
   IdMap<GroupId, std::vector<WaitingRow>> real_groups_;
   DenseMap<std::int32_t, Instant> last_seen_;  // the last sample at which a producer's process ran, by its node

@@ -1,6 +1,7 @@
 // Reduces the counts of all intervals to the rows and periods that a picture can show.
 #include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "sim/record/recorder/flow/flow_counts.hpp"
 
@@ -117,6 +118,42 @@ std::vector<WaitingRow> waiting_rows(const FlowGrid& grid, const FlowCounts& cli
                     std::min(in_log, now[in_workers])});
   }
   return extreme_rows(rows, grid.shown / 250);
+}
+
+// The slowest record of an interval stands for all of them, so the line is exact at its peaks, and otherwise within
+// one interval.
+std::vector<AgePoint> age_line(const FlowGrid& grid, const FlowCounts& client, LongestWait FlowInterval::* step,
+                               bool is_drained) {
+  const Instant end = grid.edges.back();
+  std::size_t oldest_unfinished = client.intervals.size();
+  for (std::int64_t left = client.unfinished; left > 0 && oldest_unfinished > 0;)
+    left -= client.intervals[--oldest_unfinished].counts[FlowInterval::missing];
+  std::vector<WaitingRow> rows{{kStart}};  // extreme_rows() reduces any line, and the first place has the age
+  const auto add = [&rows](Instant at, Duration age) {
+    rows.push_back({std::max(at, rows.back().at + 1ns), {age.count()}});
+  };
+  Instant reach = kStart;
+  std::size_t previous = 0;
+  for (std::size_t i = 0; i < client.intervals.size(); ++i) {
+    LongestWait record = client.intervals[i].*step;
+    if (i == oldest_unfinished) record.add(grid.edges[i], end);
+    if (record.wait < Duration{}) continue;
+    const bool follows = i <= std::exchange(previous, i) + 1;
+    if (record.sent + record.wait <= reach) continue;
+    // Between the records of steady traffic, the age does not fall.
+    if (!follows && record.sent > reach) add(reach, {});
+    if (!follows || record.sent > reach + record.wait / 100)
+      add(std::max(reach, record.sent), std::max(reach, record.sent) - record.sent);
+    reach = record.sent + record.wait;
+    add(reach, record.wait);
+  }
+  if (is_drained && reach < end) {
+    add(reach, {});
+    add(end, {});
+  }
+  std::vector<AgePoint> line;
+  for (const WaitingRow& row : extreme_rows(rows, grid.shown / 250)) line.push_back({row.at, Duration{row.records[0]}});
+  return line;
 }
 
 }  // namespace kafkasim::sim

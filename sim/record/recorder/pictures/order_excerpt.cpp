@@ -203,9 +203,7 @@ class Window {
         firsts.push_back(i);
         if (by_key_) choice.keys.push_back(key_of(source_.driver, first_ + i).value_or(""));
       }
-      const std::int64_t place =
-          std::count(sequences_.begin() + firsts[sequence], sequences_.begin() + i + 1, at(sequences_, i));
-      choice.records.push_back({first_ + i, sequence, place});
+      choice.records.push_back({first_ + i, sequence});
       if (source_.driver == nullptr) continue;
       if (const auto given = source_.driver->given.find(first_ + i); given != source_.driver->given.end())
         choice.records.back().value = given->second.value.value_or("");

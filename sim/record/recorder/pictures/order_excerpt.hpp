@@ -31,8 +31,7 @@ struct OrderChoice {
   struct Record {
     std::int64_t number = 0;
     std::size_t sequence = 0;
-    std::int64_t place = 0;  // in its sequence, from 1 for the first one in the excerpt
-    std::string value{};     // if the scenario gives it
+    std::string value{};  // if the scenario gives it
   };
   std::vector<Record> records;
   std::vector<std::string> keys;  // of the sequences; empty if they are partitions

@@ -40,7 +40,7 @@ IntervalSet offsets_with_ids(const RecordSpan& span, const IntervalSet& ids) {
 
 // `next` has the member, the partition and the times at which the records have reached the step.
 void add_latencies(RecordLatency& latency, const RecordSpan& span, TimedRecords next, bool keeps_times,
-                   DelayMeter* late = nullptr) {
+                   DelayMeter* late, std::vector<TimedRecords>* copies = nullptr) {
   if (span.runs == nullptr) return;
   next.producer = span.producer;
   next.offset = Offset{span.offset};
@@ -50,6 +50,7 @@ void add_latencies(RecordLatency& latency, const RecordSpan& span, TimedRecords 
     next.sent = run.handed_over;
     next.send_spacing = run.spacing;
     latency.add(next, keeps_times);
+    if (copies != nullptr) copies->push_back(next);
     if (late != nullptr) late->arrived(next.partition, next.sent, next.reached);
     next = next.record(run.count);
   });
@@ -293,7 +294,7 @@ void History::check_key_order(GroupHistory& group, HostIndex member, const Recor
 }
 
 void History::processed(HostIndex member, const PolledRecords& range, Instant first_done, Duration spacing,
-                        const KeyLookup& key_of) {
+                        const KeyLookup& key_of, std::vector<TimedRecords>* first) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
   const TopicPartition tp = range.partition;
@@ -318,7 +319,7 @@ void History::processed(HostIndex member, const PolledRecords& range, Instant fi
       known -= fresh.count;
       add_latencies(group->time_to_processed, fresh,
                     {.member = member, .partition = tp, .reached = done_at(fresh.offset), .spacing = spacing},
-                    keep_deliveries_);
+                    keep_deliveries_, nullptr, first);
       if (group->has_keys && follows_earlier_records(records, from, span.producer)) return;
       if (span.runs == nullptr) return check_keys({0, tp}, fresh.offset, fresh.offset, fresh.count);
       each_part(*span.runs, fresh.skip, fresh.count, [&](const RecordRun& run) {
@@ -357,7 +358,8 @@ void History::acted(HostIndex member, WorkAct act, const WorkedRecord& record, I
   if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::dead_lettered_again, record, now, event);
 }
 
-void History::worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event) {
+void History::worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event,
+                             std::vector<TimedRecords>* first) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
   const UnprocessedRecord& input = record.record;
@@ -374,10 +376,12 @@ void History::worked_through(HostIndex member, const WorkedRecord& record, Insta
   const bool has_known_id = records.processed.insert(input.id, input.id + 1) > 0;
   if (group->done[origin.source].insert(origin.number, origin.number + 1) > 0 || has_known_id)
     return acted(member, WorkAct::again, record, now, event);
-  if (!origin.source.preloaded.topic.known())
-    group->time_to_processed.add(
-        {origin.source.producer, member, 1, origin.partition, origin.number, origin.offset, kStart + origin.sent, now},
-        keep_deliveries_);
+  if (!origin.source.preloaded.topic.known()) {
+    const TimedRecords timed{origin.source.producer, member, 1, origin.partition, origin.number, origin.offset,
+                             kStart + origin.sent,   now};
+    group->time_to_processed.add(timed, keep_deliveries_);
+    if (first != nullptr) first->push_back(timed);
+  }
   if (record.key && !is_in_order) check_key_order(*group, member, origin, *record.key, now);
   if (deleted) return;
   // Without keys it is the partition that has an order.

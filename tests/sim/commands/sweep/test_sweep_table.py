@@ -127,10 +127,23 @@ def test_show_and_expect_accept_figures_and_get_the_warnings_of_run() -> None:
 
 def test_plot_draws_the_printed_figures_with_their_labels() -> None:
     kafkasim(f"sweep s.yaml {MEMBERS} --out out")
-    pictures = {Path(line).stem for line in kafkasim("plot out").stdout.splitlines()}
+    first, others = kafkasim("plot out").stdout.splitlines()
+    assert first == "out/overview.png"
+    assert "Lag, peak" in Path("out/overview.svg").read_text()
+    pictures = {Path(word).stem for word in others.split()}
     assert {"peak-lag-billing", "end-to-end-billing-p99"} <= pictures
     assert not {"never-processed-billing", "acked-app"} & pictures
     assert "lag, peak" in Path("out/peak-lag-billing.svg").read_text()
+
+
+def test_the_overview_names_the_statistic_of_a_metric() -> None:
+    show = "--set 'show=[\"latency(app, p99)\", \"max(lag(billing))\", \"time_to_processed(billing, p50)\"]'"
+    kafkasim(f"sweep s.yaml {MEMBERS} {show} --out out")
+    kafkasim("plot out")
+    picture = Path("out/overview.svg").read_text()
+    assert "Committed lag, peak" in picture
+    assert "Send to processed, median" in picture
+    assert "Send to ack, median" not in picture
 
 
 def test_many_clients_share_one_row() -> None:

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "sim/commands/runner/recorded_run.hpp"
+#include "sim/present/plot/line_styles.hpp"
 #include "sim/present/plot/slide.hpp"
 #include "sim/record/result/start_up.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -82,6 +83,19 @@ void check_flow(const FlowData& flow, const JsonValue& result) {
   CHECK(flow.waiting.back().at(FlowData::lost) == total("lost"));
 }
 
+// The age can exceed the summary's figure only if some records are never finished.
+void check_age(const FlowData& flow, const RunData& run) {
+  for (const FigureValue& value : run.figures) {
+    if (value.figure != Figure::max_time_to_processed || value.client != flow.name || flow.age_until != "processed")
+      continue;
+    const double peak = static_cast<double>(value.amount) / 1e9;
+    CHECK(highest(flow.age) >= peak - 1e-5);
+    if (flow.outcomes.empty() && flow.start_up_end == 0 && flow.waiting.back().at(FlowData::in_log) == 0 &&
+        flow.waiting.back().at(FlowData::in_consumer) == 0)
+      CHECK(highest(flow.age) == Approx(peak).margin(1e-5));
+  }
+}
+
 // The boxes of the picture add up to the summary's sum. A group of few partitions has a row for each.
 void check_pauses(const JsonValue& chart, const Result& result) {
   const std::string group = chart["group"].string();
@@ -151,6 +165,7 @@ void check_numbers(const std::shared_ptr<const Scenario>& scenario) {
   for (const FlowData& flow : runs[0].flows) {
     INFO(scenario->file << " [" << scenario->variant << "] " << scenario->name << ": " << flow.name);
     check_flow(flow, runs[0].result);
+    check_age(flow, runs[0]);
   }
   INFO(scenario->file << " [" << scenario->variant << "] " << scenario->name);
   for (const JsonValue& chart : runs[0].pictures["pauses"].elements()) check_pauses(chart, result);

@@ -142,17 +142,6 @@ TEST_CASE("the latency has dots only if slow and fast records alternate", "[flow
   }
 }
 
-TEST_CASE("each variant's latency says how many of its partitions wait", "[flow]") {
-  const testing::Scratch folder;
-  REQUIRE(testing::run_cli({"run", "one-slow-record", "--out", folder.path("out")}).code == 0);
-  std::vector<RunData> runs;
-  for (const std::string& name : run_folders(folder.path("out"))) runs.push_back(read_run(folder.path("out"), name));
-  int labels = 0;
-  for (const Panel& panel : slide_chart(runs, {.plots = {"end-to-end"}}).panels)
-    for (const TextLabel& label : panel.labels) labels += label.text.starts_with("2 of 4 partitions") ? 1 : 0;
-  CHECK(labels == 1);  // with worker threads, no partition waits
-}
-
 TEST_CASE("the lag has the figure and the axis of the waiting records, and not of the commits", "[flow]") {
   const std::vector<RunData> runs = record("", "{ at: 10s, freeze: g/1, for: 1s }");
   REQUIRE(number_of(runs[0].result["lag"]["g"]["max"]) > 450);

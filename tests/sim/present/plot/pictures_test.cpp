@@ -189,7 +189,7 @@ variants:
     CHECK(busy == (is_eager ? 0 : 1));  // the other partition of the member that revokes one
   }
   const Chart chart = slide_chart(join.runs, {});
-  CHECK(captions(chart) == std::vector<std::string>{"Partition", "End-to-end", "Lag"});
+  CHECK(captions(chart) == std::vector<std::string>{"Partition", "Latency:", "Records"});
   std::size_t joins = 0;
   for (const Panel& panel : chart.panels)
     for (const TextLabel& label : panel.labels) joins += label.text.find("g/4") != std::string::npos ? 1 : 0;
@@ -214,7 +214,7 @@ timeline: [{ at: 5s, join: g }]
 TEST_CASE("the default picture has the panel of the first problem", "[plot]") {
   CHECK(captions(slide_chart(Recorded{kWorkers}.runs, {})) == std::vector<std::string>{"Order", "End-to-end"});
   const Recorded crash{kTraffic + "consumers: { g: { topics: [t] } }\ntimeline: [{ at: 5s, crash: broker 1 }]"};
-  CHECK(captions(slide_chart(crash.runs, {})) == std::vector<std::string>{"End-to-end", "Lag"});
+  CHECK(captions(slide_chart(crash.runs, {})) == std::vector<std::string>{"Latency:", "Records"});
 }
 
 TEST_CASE("a result without series/pictures.json has the same pauses", "[plot]") {

@@ -104,8 +104,6 @@ TEST_CASE("the lost records are those acknowledged while the followers were froz
     if (point.x < 3.9) CHECK(point.y == 0);
     if (point.x > 6.1) CHECK(point.y == highest(lost));
   }
-  CHECK(has_entry(slide_chart({crash_run("acks-1")}, {}), "lost"));
-  CHECK_FALSE(has_entry(slide_chart({crash_run("acks-all")}, {}), "lost"));
 }
 
 TEST_CASE("the backlog is known from time 0, and includes polled records", "[plot][soak]") {

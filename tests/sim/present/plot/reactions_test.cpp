@@ -102,10 +102,10 @@ TEST_CASE("a stored reaction has its machines and its cause", "[plot][reactions]
 
 TEST_CASE("only the fault of the former coordinator moves the coordinator", "[plot][reactions]") {
   const RunData run = run_with_entries("{ at: 10s, crash: coordinator of g }");
-  CHECK(moves_coordinator(run, run.marks.at(0)));
+  CHECK(groups_without_coordinator(run, run.marks.at(0)).size() == 1);
   Mark other = run.marks.at(0);
   other.hosts = {other.hosts.at(0) == "broker 1" ? "broker 2" : "broker 1"};
-  CHECK_FALSE(moves_coordinator(run, other));
+  CHECK(groups_without_coordinator(run, other).empty());
 }
 
 TEST_CASE("a label that is narrower than its lane is complete at any position", "[plot][reactions]") {

@@ -71,9 +71,7 @@ TEST_CASE("the default picture has the lost records, the lag and the latency, un
   };
   const Chart chart = slide_chart(runs, {});
   REQUIRE(rows(chart) == 2);
-  CHECK(labels_with(chart, std::string{row_of(Figure::lost).label} + ": " +
-                               runs[0].result["records"]["p"]["lost"].text()) == 1);
-  CHECK(chart.panels.at(3 * chart.columns).y.value_or(Axis{}).logarithmic);
+  CHECK(labels_with(chart, runs[0].result["records"]["p"]["lost"].text() + " lost") == 1);
   CHECK(labels_with(chart, "crashes") == 1);
   CHECK(spare_lines(chart) >= 0);
   CHECK(rows(slide_chart({runs[1]}, {})) == 2);

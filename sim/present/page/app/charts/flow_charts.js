@@ -4,21 +4,18 @@
 import { svg } from "../common/dom.js";
 import { COLOURS, NEVER, clientCount, colourOf, counterparts, isNever, lagLines, needsDots } from "../model/flow.js";
 import { describeCommittedLag, describeLatency, describeWaiting } from "../model/flow.js";
-import { lagMeaning, mostWaiting, peakWaiting, waitingLine, waitsInProducer } from "../model/flow.js";
-import { maxOf, sum } from "../model/state.js";
+import { lagMeaning, mostWaiting, peakWaiting, waitingLine } from "../model/flow.js";
+import { maxOf } from "../model/state.js";
 import { formatCount, formatLatency, keepUnitsAttached } from "../model/text.js";
 import { LEFT, RIGHT } from "./frame.js";
 import { CHARACTER, LineChart } from "./line_chart.js";
 
-const HEIGHT = 120, LOW_HEIGHT = 70, ROW = 18;
+export const HEIGHT = 120;
+const LOW_HEIGHT = 70, ROW = 18;
 /** Columns of FlowClient.latency. */
 export const MEDIAN = 3;
 const P99 = 4;
 export const MAX = 5;
-/** The style and the label of each place in which records wait. The third text is the label for a producer. */
-const PLACES = [["in-producer", "waiting in the producer"], ["in-log", "lag"],
-  ["in-consumer", "lag after poll(), in the consumer"], ["is-skipped", "never processed", "dropped"],
-  ["is-failed", "failed"], ["is-lost", "lost"]];
 /** A share of the axis. */
 const THINNEST = 1 / 200;
 const LATENCY_TICKS = [1e-4, 0.001, 0.01, 0.1, 1, 10, 60, 600, 3600, 36000, 864000];
@@ -30,7 +27,7 @@ export const startUpEnd = clients => maxOf(clients.map(client => client.start_up
  * A chart's title with the figures of one client. It names the client if the run has others of its kind.
  * @param {Run} run @param {string} title @param {FlowClient} client @param {string} figures
  */
-function heading(run, title, client, figures) {
+export function heading(run, title, client, figures) {
   const name = clientCount(run, client.kind) > 1 ? `, ${client.kind} ${client.name}` : "";
   return title + name + (figures && ` (${keepUnitsAttached(figures)})`);
 }
@@ -41,7 +38,7 @@ function heading(run, title, client, figures) {
  * @param {{shape: "curve" | "dots", meaning: string, lines: (client: FlowClient) => number[][][],
  *   figures: (client: FlowClient) => string}} options
  */
-function drawClients(chart, clients, { shape, meaning, lines, figures }) {
+export function drawClients(chart, clients, { shape, meaning, lines, figures }) {
   const { run } = chart.frame, shown = clients.slice(0, COLOURS), { kind } = clients[0], count = clientCount(run, kind);
   const style = (/** @type {FlowClient} */ client) => `${shape} ${colourOf(run, client)}`;
   for (const client of shown) chart.addKey(style(client), [client.name, figures(client)].filter(Boolean).join(": "));
@@ -85,23 +82,22 @@ export function latencyLines(client, column) {
 }
 
 /**
- * The polygons of the stacked chart, for the places that are thick enough to be visible. The records that wait in a
- * producer are not stacked on the lag of a group, so their polygon is the last one.
+ * The polygons of the places that are thick enough to be visible, from the back to the front. The lag has two parts,
+ * but the records that wait in a producer are not stacked on it.
  * @param {FlowClient} client @param {Scale} y
  */
 export function waitingAreas({ kind, waiting, in_consumer: polled = [] }, y) {
-  const samples = waiting.map(([t, inProducer, inLog, ...rest], i) => {
-    const inConsumer = Math.min(inLog, polled[i] ?? 0);
-    return { t, counts: [inProducer, inLog - inConsumer, inConsumer, ...rest] };
-  });
-  const edge = (/** @type {number} */ place) => samples.map(({ t, counts }) => [t, sum(counts.slice(place))]);
-  return PLACES.flatMap(([style, ofGroup, ofProducer = ofGroup], place) => {
-    if (!samples.some(({ counts }) => counts[place] > THINNEST * y.domain()[1])) return [];
-    const isApart = place === 0 && kind === "group";
-    const upper = isApart ? samples.map(({ t, counts }) => [t, counts[0]]) : edge(place);
-    const polygon = [...upper, ...edge(isApart ? PLACES.length : place + 1).reverse()];
-    return [{ style: `area ${style}${isApart ? " is-in-front" : ""}`, label: kind === "group" ? ofGroup : ofProducer, polygon }];
-  }).reverse();
+  /** @typedef {(i: number) => number} Edge */
+  const inProducer = /** @type {Edge} */ (i => waiting[i][1]), none = () => 0;
+  const lag = /** @type {Edge} */ (i => kind === "group" ? waiting[i][2] : 0);
+  const inConsumer = /** @type {Edge} */ (i => Math.min(lag(i), polled[i] ?? 0));
+  /** @type {[string, string, Edge, Edge][]} */
+  const places = [["in-producer", "in the producer", none, inProducer], ["in-log", "lag", inConsumer, lag],
+    ["in-consumer", "lag after poll(), in the consumer", none, inConsumer]];
+  const line = (/** @type {Edge} */ edge) => waiting.map(([t], i) => [t, edge(i)]);
+  return places.filter(([, , lower, upper]) => waiting.some((_, i) => upper(i) - lower(i) > THINNEST * y.domain()[1]))
+    .map(([style, label, lower, upper]) =>
+      ({ style: `area ${style}`, label, polygon: [...line(upper), ...line(lower).reverse()] }));
 }
 
 /**
@@ -177,8 +173,6 @@ export function drawLatencyChart(frame, clients) {
   } else {
     if (asDots) drawLatencyDots(chart, worst, lacksMax ? "p99" : "slowest");
     else drawLatencyBand(chart, worst);
-    const slow = worst.slow_partitions;
-    if (slow && !chart.annotate(slow.label, slow.from_s, slow.to_s, top + HEIGHT * 0.6)) chart.addKey("", slow.label);
   }
   if (!run.flow) chart.addKey("", "Records that never arrived are not shown.");
   rows.forEach((row, i) => drawMarkRow(chart, row, top - ROW * (i + 1) + 2));
@@ -197,12 +191,7 @@ function addCountChart(frame, clients, { id, title, height, most }) {
 
 /** @param {FlowClient[]} clients */
 function waitingTitle(clients) {
-  const [first] = clients, isStacked = clients.length === 1;
-  if (clients.some(client => client.until)) return `Lag: ${lagMeaning(clients)}`;
-  if (first.kind === "group")
-    return isStacked && waitsInProducer(first) ? "Lag and records waiting in the producer" : "Lag";
-  const hasLoss = isStacked && first.waiting.some(sample => sample[5]);
-  return "Sent, but not acknowledged" + (hasLoss ? ", or lost" : "");
+  return clients.some(client => client.until) ? `Lag: ${lagMeaning(clients)}` : "Records that wait";
 }
 
 /** @param {import("./frame.js").Frame} frame @param {FlowClient[]} clients */

@@ -196,6 +196,6 @@ export function drawPausePicture(root, blocks, space) {
   drawAxis(addLine(picture, "pause-foot")[1], x, end);
   const legend = [["assigned to member C1, C2, ...", "area is-consumed"], ["paused", "area is-paused"]];
   if (picture.querySelector(".is-busy"))
-    legend.push(["kept, but its owner is in a listener (not in the sum)", "area is-busy"]);
+    legend.push(["its owner is in a rebalance listener", "area is-busy"]);
   addLegend(root, legend);
 }

@@ -6,6 +6,7 @@ import { formatSeconds, formatTime } from "../model/text.js";
 import { LEFT, RIGHT, addChart } from "./frame.js";
 import { drawQueues, drawLeaderLanes, drawAssignment } from "./lanes.js";
 import { drawLogOffsets } from "./log_offsets.js";
+import { drawAgeChart } from "./age_chart.js";
 import { drawCommittedLagChart, drawLatencyChart, drawWaitingChart } from "./flow_charts.js";
 import { drawThroughput } from "./throughput.js";
 
@@ -90,8 +91,10 @@ export class TimeCharts {
       });
     }
     for (const clients of shown?.sets ?? []) {
-      drawLatencyChart(frame, clients);
+      const hasAge = drawAgeChart(frame, clients);
+      if (!hasAge) drawLatencyChart(frame, clients);
       drawWaitingChart(frame, clients);
+      if (hasAge) drawLatencyChart(frame, clients);
       drawCommittedLagChart(frame, clients);
     }
   }

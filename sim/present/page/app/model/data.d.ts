@@ -124,7 +124,7 @@ interface QuizQuestion {
 }
 
 /** The send times of the records with one outcome, or the periods of a blocked send(). */
-interface FlowMark { kind: string; label: string; times: [number, number][] }
+interface FlowMark { kind: string; label: string; times: [number, number][]; still_waits?: boolean }
 /** The latencies and the waiting records of a client. The maximums are those of the summary, after the start-up. */
 interface FlowClient {
   name: string; kind: "group" | "producer";
@@ -148,7 +148,8 @@ interface FlowClient {
   marks: FlowMark[];
   /** Some records that were sent from this time on had not arrived when the run ended. */
   in_transit_from_s?: number;
-  slow_partitions?: { label: string; from_s: number; to_s: number };
+  /** [t, the age of the oldest record that is not `age_until` yet]. Absent in data of earlier releases. */
+  age?: number[][]; age_until?: string; partitions?: number;
   /** [t, in the producer, in the log, never processed, failed, lost] */
   waiting: number[][];
   /** For each sample of `waiting`, the part of "in the log" that waits in a member with worker threads. */

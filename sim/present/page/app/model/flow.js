@@ -113,14 +113,12 @@ export const waitingLine = ({ kind, waiting }) =>
   waiting.map(sample => [sample[0], sample[kind === "group" ? IN_LOG : IN_PRODUCER]]);
 
 /**
- * The height of a client's stacked areas, or of its line if the chart has several clients.
- * @param {FlowClient} client @param {boolean} isStacked
+ * The height of a client's areas, or of its line if the chart has several clients.
+ * @param {FlowClient} client @param {boolean} hasAreas
  */
-export function mostWaiting(client, isStacked = true) {
-  if (!isStacked) return maxOf(waitingLine(client).map(point => point[1]));
-  const base = client.kind === "group" ? IN_LOG : IN_PRODUCER;
-  return maxOf(client.waiting.map(sample => Math.max(sample[IN_PRODUCER], sum(sample.slice(base)))));
-}
+export const mostWaiting = (client, hasAreas = true) => maxOf([
+  maxOf(waitingLine(client).map(point => point[1])),
+  hasAreas ? maxOf(client.waiting.map(sample => sample[IN_PRODUCER])) : 0]);
 
 /**
  * Some records are always on their way from the producer. A title names them only if they are many beside the lag.
@@ -175,7 +173,7 @@ export const peakWaiting = client => client.max_backlog ?? mostWaiting(client, f
  * A figure of the summary with its label, or else "". A report of many groups has only their highest value.
  * @param {Run} run @param {FlowClient} client @param {string[]} names
  */
-function describeFigure(run, client, names) {
+export function describeFigure(run, client, names) {
   const figure = run.figures.find(({ name, client: own }) => names.includes(name) && own === client.name);
   return figure?.value ? `${figure.label.replace(` (${client.name})`, "")}: ${figure.value}` : "";
 }

@@ -1,7 +1,8 @@
 // The lag and the latency on the first screen. They are low versions of charts/flow_charts.js.
 import { MAX, MEDIAN, latencyDots, latencyLines, startUpEnd, waitingAreas } from "../charts/flow_charts.js";
 import { make, setText } from "../common/dom.js";
-import { NEVER, clientCount, colourOf, counterparts, flowViews, isNever } from "../model/flow.js";
+import { ageAt, ageMeaning, ageUntil, bandLabel, bandsOf, highestAge, needsAge } from "../model/age.js";
+import { NEVER, clientCount, colourOf, counterparts, flowViews } from "../model/flow.js";
 import { lagMeaning, mostWaiting, needsDots, waitingLine, waitsInProducer } from "../model/flow.js";
 import { maxOf } from "../model/state.js";
 import { formatCount, formatLatency } from "../model/text.js";
@@ -15,8 +16,6 @@ const MIN_LATENCY = 1e-4;
 const MIN_TOP = 0.1;
 /** The column of a latency interval with the slowest of the records that arrived. */
 const SLOWEST_ARRIVED = 6;
-/** @type {Record<string, number>} The columns of FlowClient.waiting whose records the group will never process. */
-const FINAL_COLUMNS = { skipped: 3, failed: 4, lost: 5 };
 
 /**
  * Removes what is not known at a time: later samples, and the outcomes of records that are still in flight.
@@ -27,6 +26,7 @@ function knownUntil(client, until) {
   return {
     ...client,
     marks: [],
+    age: ageUntil(client, until),
     latency: client.latency.filter(interval => interval[MAX] !== NEVER && interval[1] + interval[MAX] <= until),
     waiting: client.waiting.filter(([t]) => t <= until).map(([t, inProducer, inLog, skipped, failed, lost]) =>
       [t, inProducer, client.kind === "group" ? inLog + lost : inLog, skipped, failed, 0]),
@@ -55,22 +55,11 @@ function latencyAt(client, t) {
 }
 
 /**
- * The strips count a lost record from its acknowledgement, but the diagram counts it from its loss.
- * @param {string} label
- */
-const keyLabel = label => ({ lost: "lost by the end", missing: "never arrives" })[label] ?? label;
-
-/**
- * The title and the meaning of the strip of some groups. Only a single group has areas beside its lag.
+ * The title and the meaning of the strip of some groups. Only a single group has an area beside its lag.
  * @param {FlowClient[]} groups
  */
-function groupHeading(groups) {
-  if (groups.length > 1) return ["Lag", lagMeaning(groups)];
-  const peak = (/** @type {number} */ column) => maxOf(groups.flatMap(({ waiting }) => waiting.map(s => s[column])));
-  const ends = Object.keys(FINAL_COLUMNS).filter(name => peak(FINAL_COLUMNS[name]) > 0);
-  if (ends.length) return ["Records", ends.length > 1 ? "waiting or missing" : `waiting or ${ends[0]}`];
-  return waitsInProducer(groups[0]) ? ["Records", "lag, or waiting in the producer"] : ["Lag", lagMeaning(groups)];
-}
+const groupHeading = groups => groups.length === 1 && waitsInProducer(groups[0])
+  ? ["Records", "lag, or in the producer"] : ["Lag", lagMeaning(groups)];
 
 export class FlowStrips {
   /**
@@ -92,10 +81,12 @@ export class FlowStrips {
     /** @type {HTMLElement[]} */
     this.latencies = [];
     if (!worst.length) return;
+    this.showsAge = needsAge(this.compared) && worst.some(client => client.age);
+    if (this.showsAge) this.drawAge();
+    else if (worst.some(client => client.latency.length || client.marks.length)) this.drawLatency();
     if (worst.some(client => client.waiting.length)) this.drawLag();
-    if (worst.some(client => client.latency.length || client.marks.length)) this.drawLatency();
     if (run.faults.some(fault => fault.start <= until)) this.keys.set("fault", "area in-fault");
-    for (const [label, style] of this.keys) addKey(legend, style, keyLabel(label));
+    for (const [label, style] of this.keys) addKey(legend, style, label);
     if (this.clients.some(client => client.marks.some(mark => mark.kind === "redelivered")))
       make(legend, "span", "", "(first deliveries only)");
     const count = clientCount(run, worst[0].kind);
@@ -115,14 +106,12 @@ export class FlowStrips {
   }
 
   drawLag() {
-    const { clients } = this, isStacked = clients.length === 1;
-    const most = maxOf([5, ...this.compared.map(client => mostWaiting(client, isStacked))]);
+    const { clients } = this, hasAreas = clients.length === 1;
+    const most = maxOf([5, ...this.compared.map(client => mostWaiting(client, hasAreas))]);
     const y = d3.scaleLinear().domain([0, most]).nice();
-    const hasLoss = isStacked && clients.some(client => client.marks.some(mark => mark.kind === "lost"));
-    const [title, meaning] = this.showsGroups ? groupHeading(clients)
-      : ["Records", hasLoss ? "not acknowledged, or lost" : "sent, but not acknowledged"];
+    const [title, meaning] = this.showsGroups ? groupHeading(clients) : ["Records", "sent, but not acknowledged"];
     const strip = this.addStrip(title, meaning, formatCount(y.domain()[1]));
-    if (isStacked) this.drawPlaces(strip, y);
+    if (hasAreas) this.drawPlaces(strip, y);
     else this.drawLines(strip, y);
   }
 
@@ -148,6 +137,26 @@ export class FlowStrips {
     }
   }
 
+  drawAge() {
+    const y = d3.scaleLinear().domain([0, maxOf([1, ...this.compared.map(client => highestAge(client))])]).nice();
+    const strip = this.addStrip("Latency", ageMeaning(this.clients), formatLatency(y.domain()[1]));
+    for (const client of this.clients) this.drawBands(strip, client, this.clients.length > 1 ? MARK_HEIGHT : strip.height);
+    for (const client of this.clients) {
+      const style = `curve ${this.clients.length > 1 ? colourOf(this.run, client) : "age"}`;
+      strip.draw(style, [client.age ?? []], y);
+      this.latencies.push(strip.addFigure(style, client.name));
+    }
+  }
+
+  /** @param {Strip} strip @param {FlowClient} client @param {number} height */
+  drawBands(strip, client, height) {
+    for (const mark of bandsOf(client)) {
+      const style = `area band is-${mark.kind}`;
+      for (const [from, to] of mark.times) strip.shade(style, from, to, mark.kind === "blocked" ? MARK_HEIGHT : height);
+      this.keys.set(bandLabel(mark), style);
+    }
+  }
+
   drawLatency() {
     const values = this.compared.flatMap(client => client.latency.map(interval => interval[SLOWEST_ARRIVED]))
       .filter(v => v > 0);
@@ -169,15 +178,15 @@ export class FlowStrips {
         strip.draw("dots median", latencyDots({ ...client, latency }, MEDIAN), y);
         this.keys.set("median", "dots median");
       }
-      for (const { kind, times } of client.marks.filter(isNever)) {
-        for (const [from, to] of times) strip.shade(`area is-${kind}`, from, to, MARK_HEIGHT);
-        this.keys.set(kind, `area is-${kind}`);
-      }
+      this.drawBands(strip, client, MARK_HEIGHT);
     }
   }
 
   /** @param {number} t */
   show(t) {
-    this.latencies.forEach((node, i) => setText(node, latencyAt(this.clients[i], t)));
+    this.latencies.forEach((node, i) => {
+      const age = this.showsAge ? ageAt(this.clients[i], t) : null;
+      setText(node, !this.showsAge ? latencyAt(this.clients[i], t) : age ? formatLatency(age) : "");
+    });
   }
 }

@@ -1,0 +1,59 @@
+// The age of the oldest unprocessed record. It replaces the percentiles of the latency if records wait for long.
+import { describeFigure, isNever } from "./flow.js";
+import { maxOf } from "./state.js";
+
+/** In seconds. The pictures of `kafkasim plot` use the same limit. */
+const LONG_WAIT = 0.9;
+
+/**
+ * The marks that get a band: records that never arrive, and a blocked send(). Records that still wait are in the age.
+ * @param {FlowClient} client
+ */
+export const bandsOf = ({ marks }) =>
+  marks.filter(mark => mark.kind === "blocked" || (isNever(mark) && !mark.still_waits));
+
+/** @param {FlowMark} mark */
+export const bandLabel = ({ kind }) => kind === "blocked" ? "send() blocked" : `send time of ${kind} records`;
+
+/** @param {FlowClient} client @param {number} from */
+export const highestAge = ({ age = [] }, from = 0) => maxOf(age.filter(([t]) => t >= from).map(point => point[1]));
+
+/**
+ * Whether the age is drawn. Clients that share a scale are all drawn in the same way.
+ * @param {FlowClient[]} compared
+ */
+export const needsAge = compared => compared.some(client =>
+  client.age && (bandsOf(client).length > 0 || highestAge(client, client.start_up_end_s) >= LONG_WAIT));
+
+/** @param {FlowClient[]} clients */
+export function ageMeaning(clients) {
+  const steps = new Set(clients.flatMap(client => client.age_until ?? []));
+  return `age of the oldest un${steps.size === 1 ? [...steps][0] : "finished"} record`;
+}
+
+/**
+ * The summary's figure for the peak of the age.
+ * @param {Run} run @param {FlowClient} client
+ */
+export function describeAge(run, client) {
+  if (client.kind === "producer") return describeFigure(run, client, ["max_latency"]);
+  return describeFigure(run, client, [client.age_until === "processed" ? "max_time_to_processed" : "max_end_to_end"]);
+}
+
+/**
+ * The age at a time, or null if the line does not cover it.
+ * @param {FlowClient} client @param {number} t
+ */
+export function ageAt({ age = [] }, t) {
+  const next = age.findIndex(([at]) => at > t);
+  if (next <= 0) return next < 0 && age.length ? age[age.length - 1][1] : null;
+  const [[from, before], [to, after]] = [age[next - 1], age[next]];
+  return before + (after - before) * (t - from) / (to - from);
+}
+
+/**
+ * The line of the age up to a time.
+ * @param {FlowClient} client @param {number} until
+ */
+export const ageUntil = (client, until) =>
+  client.age && [...client.age.filter(([t]) => t < until), [until, ageAt(client, until) ?? 0]];
