@@ -81,7 +81,7 @@ def slow_consumer(browser: Browser, summary: str) -> Facts:
     yield "the age is the first chart", first == "age"
     age = lines(browser, AGE, ".age")[0]
     yield "the age rises until the last record is processed", max(age, key=lambda point: point[1])[0] > 79
-    peak = re.search(r"send to processed, max: ([\d.]+\ss)", browser.text(f"{AGE} figcaption"))
+    peak = re.search(r"send to \w+, max: ([\d.]+\ss)", browser.text(f"{AGE} figcaption"))
     yield "the heading has the summary's peak", peak is not None and " ".join(peak[1].split()) in summary
     yield "the first screen has the age", bool(styles(browser, ".strip-plot .age"))
     yield "the latency is one line", len(lines(browser, LATENCY, ".median")) == 1

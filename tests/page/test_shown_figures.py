@@ -79,6 +79,15 @@ def test_the_series_reach_the_peaks_of_the_summary(tmp_path: Path) -> None:
 
 
 @needs_gnuplot
+def test_no_text_of_the_default_picture_is_below_11_pixels_at_a_width_of_830(tmp_path: Path) -> None:
+    for lesson in ("acks-and-a-leader-crash", "one-slow-record"):
+        kafkasim("plot", lesson, "-o", tmp_path / "p.svg")
+        sizes = [float(node.attrib["font-size"]) for node in ElementTree.parse(tmp_path / "p.svg").iter()
+                 if "font-size" in node.attrib]
+        assert min(sizes) * 830 / 1920 >= 11
+
+
+@needs_gnuplot
 def test_no_plot_adds_the_records_in_the_producer_to_the_lag(tmp_path: Path) -> None:
     result, _ = record(tmp_path, CRASH)
     figures = amounts(result)

@@ -1,9 +1,9 @@
 # Turns the recorded facts into findings. Each rule is one file.
 kafkasim_module(causes
   DEPENDS result
-  HOT analyzer.cpp latency.cpp waits/chain_facts.cpp
+  HOT analyzer.cpp waits/chain_facts.cpp
     waits/wait_description.cpp waits/wait_graph.cpp waits/wait_rules.cpp waits/wait_steps.cpp
-  SOURCES incidents.cpp lag.cpp throughput.cpp measured_waits.cpp
+  SOURCES incidents.cpp lag.cpp latency.cpp throughput.cpp measured_waits.cpp
     analysis.cpp cleanup.cpp consumer_order.cpp control_plane.cpp duplicates.cpp fact_index.cpp fact_messages.cpp
     failures.cpp fault_delays.cpp group_id_mistakes.cpp loss.cpp older_replication.cpp outage_windows.cpp partitioners.cpp
     pipeline_outputs.cpp positions.cpp prefetch_order.cpp processing.cpp queues.cpp real_failures.cpp reassignments.cpp

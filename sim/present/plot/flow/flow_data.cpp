@@ -125,7 +125,6 @@ std::vector<FlowData> read_flows(const JsonValue& document) {
     const auto colour = static_cast<std::size_t>(client["colour"].unsigned_integer().value_or(0));
     FlowData flow{.name = client["name"].string(),
                   .latency_figure = client["latency_figure"].string(),
-                  .waiting_figure = client["waiting_figure"].string(),
                   .until = client["until"].string(),
                   .is_group = client["kind"].string() == "group",
                   .consumed = client["consumed"].text() == "true",
@@ -136,7 +135,6 @@ std::vector<FlowData> read_flows(const JsonValue& document) {
                   .max = number_of(client["max_s"]),
                   .max_lag = number_of(client["max_lag"]),
                   .max_backlog = number_of(client["max_backlog"]),
-                  .max_in_producer = number_of(client["max_in_producer"]),
                   .in_transit_from = number_of(client["in_transit_from_s"]),
                   .latency = number_rows(client["latency"], FlowData::kLatencyColumns),
                   .waiting = waiting_rows_of(client),

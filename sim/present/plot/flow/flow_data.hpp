@@ -25,14 +25,13 @@ struct FlowData {
   };
 
   std::string name;
-  std::string latency_figure, waiting_figure;  // of the whole run; earlier releases did not store them
+  std::string latency_figure;                  // of the whole run; earlier releases did not store it
   std::string until;                           // see Flow::until
   bool is_group = false, consumed = false, is_processed_late = false;
   bool has_dots =
       false;       // lines would jump between slow and fast records, or an earlier release has not ruled that out
   int colour = 0;  // of the client's name; 0 for any
   double start_up_end = 0, max = 0, max_lag = 0, max_backlog = 0;
-  double max_in_producer = 0;  // NaN in earlier releases, whose `waiting_figure` adds these records to the lag
   /// Some records that were sent from this time on still wait at the end. The others would look like a recovery.
   double in_transit_from = 0;
   std::vector<std::vector<double>> latency{};  // a record that never arrives has the latency HUGE_VAL

@@ -47,14 +47,18 @@ std::string latency_figure(const FlowData& flow, const SlideOptions& options) {
 // series also has lost records until their log is truncated, so it is used for them only if they are in the peak.
 Points lag_line(const RunData& run, const FlowData& flow, double first, double last) {
   const bool has_series = flow.until.empty() && run.backlog.column(flow.name) < run.backlog.names.size();
-  bool has_loss = false;
-  for (const FlowData::Outcome& outcome : flow.outcomes) has_loss = has_loss || outcome.kind == "lost";
-  if (!flow.is_group || !has_series ||
-      (has_loss && highest(flow.own_waiting_line(0, HUGE_VAL)) >= 0.98 * flow.max_backlog))
-    return flow.own_waiting_line(first, last);
+  Points own = flow.own_waiting_line(first, last);
+  if (!flow.is_group || !has_series) return own;
   Points line = run.points(&RunData::backlog, flow.name);
   std::erase_if(line, [](const Curve::Point& point) { return std::isnan(point.y); });
-  return part_of_line(line, first, last);
+  line = part_of_line(line, first, last);
+  bool has_loss = false;
+  for (const FlowData::Outcome& outcome : flow.outcomes) has_loss = has_loss || outcome.kind == "lost";
+  if (!has_loss || highest(own) < 0.8 * highest(line)) return line;
+  // The series has the exact peak, which can lie between two samples of the flow.
+  const double sampled = highest(own), exact = highest(line);
+  for (Curve::Point& point : own) point.y = point.y == sampled ? exact : point.y;
+  return own;
 }
 
 const char* latency_title(bool has_group, bool has_producer) {

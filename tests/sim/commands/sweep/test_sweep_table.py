@@ -137,8 +137,8 @@ def test_plot_draws_the_printed_figures_with_their_labels() -> None:
 
 
 def test_the_overview_names_the_statistic_of_a_metric() -> None:
-    show = "--set 'show=[\"latency(app, p99)\", \"max(lag(billing))\", \"time_to_processed(billing, p50)\"]'"
-    kafkasim(f"sweep s.yaml {MEMBERS} {show} --out out")
+    show = 'show: ["latency(app, p99)", "max(lag(billing))", "time_to_processed(billing, p50)"]\n'
+    kafkasim(f"sweep s.yaml {MEMBERS} --out out", SLOW + show)
     kafkasim("plot out")
     picture = Path("out/overview.svg").read_text()
     assert "Committed lag, peak" in picture

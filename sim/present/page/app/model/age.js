@@ -32,12 +32,12 @@ export function ageMeaning(clients) {
 }
 
 /**
- * The summary's figure for the peak of the age.
+ * The summary's figure for the peak of the age. It has the time until the processing only if that takes notably longer.
  * @param {Run} run @param {FlowClient} client
  */
 export function describeAge(run, client) {
   if (client.kind === "producer") return describeFigure(run, client, ["max_latency"]);
-  return describeFigure(run, client, [client.age_until === "processed" ? "max_time_to_processed" : "max_end_to_end"]);
+  return describeFigure(run, client, ["max_time_to_processed"]) || describeFigure(run, client, ["max_end_to_end"]);
 }
 
 /**
