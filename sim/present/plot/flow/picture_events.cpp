@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <utility>
 
 #include "core/base/stable_order.hpp"
@@ -42,60 +43,106 @@ bool drains_after_traffic(const RunData& run) {
   return false;
 }
 
-void add_events_of(const RunData& run, std::size_t column, bool with_delays, bool with_traffic_end, const Axis& x,
-                   std::vector<ShownEvent>& events) {
+// Events with the same `series` share a label if space is short.
+ShownEvent shown_event(double at, const std::string& text, const std::string& series, int rank,
+                       int colour = Palette::dark_grey) {
+  return {{at, at, text, {series}, series, false, rank}, colour};
+}
+
+// The timeline entries, and the ends of those that last.
+void add_entries(const RunData& run, const Axis& x, std::vector<ShownEvent>& events) {
   constexpr std::size_t kMostMarksWithRoles = 2;
-  const auto add = [&](double at, const std::string& text, const std::string& brief, int rank, int colour) {
-    events.push_back({{at, at, text, {brief}, brief, false, rank}, colour, column});
-  };
   for (const SharedMark& shared : shared_marks({&run, 1}, {x.low, run.last, false, {}})) {
     const Mark& mark = shared.mark;
-    events.push_back({entry_event({&run, 1}, mark, ""), Palette::dark_grey, column});
+    LaneEvent label = entry_event({&run, 1}, mark, "");
     // A dropped message has no duration, although its rule stays in force.
-    const bool ends = mark.end < run.last && mark.end > mark.begin && mark.verb != "drop";
-    if (!ends || !(mark.fault || mark.verb == "rate")) events.back().label.end = mark.begin;
-    if (LaneEvent& label = events.back().label; run.marks.size() > kMostMarksWithRoles && label.label != mark.label)
+    const bool ends =
+        mark.end < run.last && mark.end > mark.begin && (mark.fault || mark.verb == "rate") && mark.verb != "drop";
+    if (!ends) label.end = mark.begin;
+    if (run.marks.size() > kMostMarksWithRoles && label.label != mark.label)
       label.label = label.shorter.front() = mark.label;
-    if (mark.verb == "note") events.back().label.rank = of_detail;
-    if (ends && mark.verb == "rate") add(mark.end, "usual rate", "usual rate", of_failover, Palette::dark_grey);
-    if (ends && mark.fault && mark.verb != "restart" && mark.end - mark.begin > (x.high - x.low) / 40)
-      add(mark.end, end_of_fault(mark),
-          end_of_fault(mark).starts_with("broker ") ? "a broker restarts" : end_of_fault(mark), of_recovery,
-          Palette::dark_grey);
+    if (mark.verb == "note") label.rank = of_detail;
+    events.push_back({label});
+    if (!ends || mark.verb == "restart") continue;
+    if (mark.verb == "rate")
+      events.push_back(shown_event(mark.end, "usual rate", "usual rate", of_failover));
+    else if (const std::string text = end_of_fault(mark); mark.end - mark.begin > (x.high - x.low) / 40)
+      events.push_back(
+          shown_event(mark.end, text, text.starts_with("broker ") ? "a broker restarts" : text, of_recovery));
   }
+}
+
+// Returns nothing for a minor reaction.
+std::optional<ShownEvent> reaction_event(const RunData& run, const Reaction& reaction, bool with_delay) {
+  const double delay = reaction.at - reaction.cause;
+  const std::string name = reaction_name(run, reaction);
+  const std::string timed = with_delay && !std::isnan(delay) && repair_name(run, reaction).empty()
+                                ? name + " after " + short_seconds(delay)
+                                : name;
+  const auto event = [&](const std::string& text, int rank, int colour = Hue::recovery) {
+    return shown_event(reaction.at, text, text, rank, colour);
+  };
+  switch (reaction.kind) {
+    case ReactionKind::election:
+      return shown_event(reaction.at, timed, "new leader", of_failover, Hue::recovery);
+    case ReactionKind::unclean_election:
+      return shown_event(reaction.at, timed, name, of_failover, Palette::black);
+    case ReactionKind::client_stops:
+      return event(name, of_failover, Palette::black);
+    case ReactionKind::rebalance:
+      return event(name + " ends", of_recovery);
+    case ReactionKind::writes_resume:
+      return event("the producer finds the new leader", of_recovery);
+    case ReactionKind::isr_shrink:
+      return std::isnan(delay) ? std::nullopt : std::optional{event("ISR shrinks", of_detail)};
+    case ReactionKind::controller:
+    case ReactionKind::transaction_abort:
+      return event(name, of_detail);
+    default:
+      return std::nullopt;
+  }
+}
+
+void add_reactions(const RunData& run, bool with_delays, const Axis& x, std::vector<ShownEvent>& events) {
   double failover = HUGE_VAL;
   for (const Reaction& reaction : reactions_of(run)) {
-    using enum ReactionKind;
-    const bool is_failover = reaction.kind == election || reaction.kind == unclean_election;
-    // Without this event, a failover would seem to have no effect.
-    const bool is_late_recovery = reaction.kind == writes_resume && reaction.at > failover + (x.high - x.low) / 20;
-    failover = is_failover ? reaction.at : failover;
-    const bool is_main = is_failover || reaction.kind == rebalance || reaction.kind == isr_shrink ||
-                         reaction.kind == controller || reaction.kind == transaction_abort ||
-                         reaction.kind == client_stops || is_late_recovery;
-    const double delay = reaction.at - reaction.cause;
+    // Without a producer's late recovery, the failover would seem to have no effect.
+    if (reaction.kind == ReactionKind::writes_resume && reaction.at <= failover + (x.high - x.low) / 20) continue;
+    if (reaction.kind <= ReactionKind::unclean_election) failover = reaction.at;
     // A controlled shutdown moves the leaders at once, and its own label is at the same time.
-    if (!is_main || delay < (x.high - x.low) / 100 || (reaction.kind == isr_shrink && std::isnan(delay))) continue;
-    const std::string name = is_late_recovery ? "the producer finds the new leader"
-                             : reaction.kind == isr_shrink
-                                 ? "ISR shrinks"
-                                 : reaction_name(run, reaction) + (reaction.kind == rebalance ? " ends" : "");
-    const bool has_delay = with_delays && is_failover && !std::isnan(delay) && repair_name(run, reaction).empty();
-    add(reaction.at, has_delay ? name + " after " + short_seconds(delay) : name,
-        reaction.kind == election ? "new leader" : name,
-        is_failover || reaction.kind == client_stops     ? of_failover
-        : reaction.kind == rebalance || is_late_recovery ? of_recovery
-                                                         : of_detail,
-        reaction.kind == unclean_election || reaction.kind == client_stops ? Palette::black : Hue::recovery);
+    if (reaction.at - reaction.cause < (x.high - x.low) / 100) continue;
+    if (std::optional<ShownEvent> event = reaction_event(run, reaction, with_delays))
+      events.push_back(std::move(*event));
   }
-  for (const FlowData& flow : run.flows)
-    if (const double start = flow.latency.empty() ? 0 : flow.latency.front()[FlowData::from];
-        !flow.is_group && flow.latency.size() >= kSteadyRows && start > (x.high - x.low) / 10 &&
-        run.result["records"].keys().size() > 1)
-      add(start, run.label_of(flow.name) + " starts to send", flow.name + " starts", of_failover, Palette::dark_grey);
-  if (with_traffic_end) add(run.traffic_end, "traffic ends", "traffic ends", of_entry, Palette::dark_grey);
-  for (const LaneEvent& alert : alert_events(run))
-    add(alert.begin, "alert " + alert.label, "alert", of_failover, Palette::black);
+}
+
+// A producer that starts late changes the load without a timeline entry.
+void add_late_producers(const RunData& run, const Axis& x, std::vector<ShownEvent>& events) {
+  if (run.result["records"].keys().size() < 2) return;
+  for (const FlowData& flow : run.flows) {
+    if (flow.is_group || flow.latency.size() < kSteadyRows) continue;
+    if (const double start = flow.latency.front()[FlowData::from]; start > (x.high - x.low) / 10)
+      events.push_back(
+          shown_event(start, run.label_of(flow.name) + " starts to send", flow.name + " starts", of_failover));
+  }
+}
+
+std::vector<ShownEvent> events_of(std::span<const RunData> columns, const Axis& x) {
+  bool drains = false;
+  for (const RunData& run : columns) drains = drains || drains_after_traffic(run);
+  std::vector<ShownEvent> events;
+  for (std::size_t column = 0; column < columns.size(); ++column) {
+    const RunData& run = columns[column];
+    const std::size_t first = events.size();
+    add_entries(run, x, events);
+    add_reactions(run, columns.size() == 1, x, events);
+    add_late_producers(run, x, events);
+    if (drains) events.push_back(shown_event(run.traffic_end, "traffic ends", "traffic ends", of_entry));
+    for (const LaneEvent& alert : alert_events(run))
+      events.push_back(shown_event(alert.begin, "alert " + alert.label, "alert", of_failover, Palette::black));
+    for (std::size_t i = first; i < events.size(); ++i) events[i].column = column;
+  }
+  return events;
 }
 
 // Returns false if a label does not fit.
@@ -190,11 +237,7 @@ bool place_as_list(const std::vector<ShownEvent>& events, std::span<const RunDat
 
 PictureEvents picture_events(std::span<const RunData> columns, PanelScale scale) {
   constexpr std::size_t kMostEventLines = 14;  // in a column; more events keep only their shaded areas
-  std::vector<ShownEvent> events;
-  bool drains = false;
-  for (const RunData& run : columns) drains = drains || drains_after_traffic(run);
-  for (std::size_t i = 0; i < columns.size(); ++i)
-    add_events_of(columns[i], i, columns.size() == 1, drains, scale.x, events);
+  std::vector<ShownEvent> events = events_of(columns, scale.x);
   std::erase_if(events, [&](const ShownEvent& event) {
     return event.label.begin > scale.x.high || event.label.end < scale.x.low;
   });
