@@ -73,6 +73,22 @@ Message partitions_named(const Result& result, const std::set<std::string>& name
           {{"count", names.size()}, {"of", of_topics}}};
 }
 
+// Extends `period` by the pauses after the start-up that are at least half as long as `longest`. A pause without a
+// rebalance, such as that of a static member, can have no finding at all. Returns whether there was one.
+bool add_like_pauses(const Result& result, const std::string& name, const GroupFigures& group, std::int64_t longest,
+                     Span& period) {
+  const StartUpFigures* start_up = find_figures(result.start_ups, name);
+  const Instant started = start_up != nullptr && start_up->is_separate() ? start_up->end : kStart;
+  bool has_one = false;
+  for (const ListedPause& pause : group.pauses)
+    if (2 * (pause.span.end - pause.span.begin).count() >= longest && shared_time(pause.span, period) < Duration{} &&
+        pause.span.begin >= started) {
+      has_one = true;
+      period = envelope({period, pause.span});
+    }
+  return has_one;
+}
+
 // Gives an episode its statement. Another partition can add the second cause.
 void describe_episode(const Result& result, const Problem& problem, ProblemPart& episode) {
   const std::vector<Finding>& findings = findings_of(result, problem);
@@ -101,17 +117,10 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   if (problem.figure != Figure::outage && problem.figure != Figure::pause && problem.figure != Figure::delivery_gap)
     return;
   // The finding of a rebalance has only its longest pauses.
-  // A pause without a rebalance, such as that of a static member, can have no finding at all.
   if (const GroupFigures* group = find_figures(result.groups, problem.client);
       group != nullptr && problem.figure == Figure::pause) {
-    const StartUpFigures* start_up = find_figures(result.start_ups, problem.client);
-    const Instant started = start_up != nullptr && start_up->is_separate() ? start_up->end : kStart;
-    for (const ListedPause& pause : group->pauses)
-      if (problem.short_parts.size() == 1 && 2 * (pause.span.end - pause.span.begin).count() >= episode.amount &&
-          shared_time(pause.span, period) < Duration{} && pause.span.begin >= started) {
-        has_repeats = true;
-        period = envelope({period, pause.span});
-      }
+    if (problem.short_parts.size() == 1 && add_like_pauses(result, problem.client, *group, episode.amount, period))
+      has_repeats = true;
     for (const ListedPause& pause : group->pauses)
       if (has_repeats && shared_time(pause.span, period) >= 1s) partitions.insert(pause.partition);
   }
