@@ -8,6 +8,7 @@
 #include "sim/present/plot/figures.hpp"
 #include "sim/present/plot/flow/wait_panels.hpp"
 #include "sim/present/plot/reactions.hpp"
+#include "sim/record/result/symptom_kind.hpp"
 #include "sim/run/figures/figure_comparison.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
