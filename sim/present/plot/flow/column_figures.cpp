@@ -141,15 +141,15 @@ std::string figure_text(const ColumnFigure& of, std::int64_t amount) {
 
 // Red is harm to records. Only the first figure has green for its best columns, so that one ranking shows. A short wait
 // is not green if its column, or one with a like wait, is the worst in another figure.
-int figure_ink(const ColumnFigure& figure, std::size_t column, const std::vector<ColumnFigure>& all) {
+int figure_ink(const ColumnFigure& figure, std::size_t column, const std::vector<ColumnFigure>& figures) {
   const FigureRow& row = row_of(figure.figure);
   const std::int64_t amount = figure.amounts[column];
   if (row.harm <= Harm::wrong_data && amount > 0) return Hue::lost;
-  bool is_best =
-      &figure == all.data() && figure.differs && is_clearly_worse(*row.why, row.is_time(), amount, figure.largest());
+  bool is_best = &figure == figures.data() && figure.differs &&
+                 is_clearly_worse(*row.why, row.is_time(), amount, figure.largest());
   for (std::size_t tied = 0; tied < figure.amounts.size() && is_best && !figure.harms_records(); ++tied)
     if (!is_clearly_worse(*row.why, row.is_time(), amount, figure.amounts[tied]))
-      for (const ColumnFigure& other : all)
+      for (const ColumnFigure& other : figures)
         is_best = is_best && (!other.differs || other.amounts[tied] < other.largest());
   for (const std::int64_t other : figure.amounts)
     is_best = is_best && (other < 0 || !is_clearly_worse(*row.why, row.is_time(), other, amount));

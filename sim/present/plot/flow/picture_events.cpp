@@ -220,9 +220,9 @@ bool place_as_list(const std::vector<ShownEvent>& events, std::span<const RunDat
   strip.x = Axis{0, width, false, {}};
   double left = 0, row = 0;
   for (const std::vector<const ShownEvent*>& item : items) {
-    const double all = width * static_cast<double>(columns.size());
-    const std::string text = elide_end(list_item(item, columns, is_brief), all);
-    if (left > 0 && left + text_width(text) > all + kGap * static_cast<double>(columns.size())) {
+    const double full_width = width * static_cast<double>(columns.size());
+    const std::string text = elide_end(list_item(item, columns, is_brief), full_width);
+    if (left > 0 && left + text_width(text) > full_width + kGap * static_cast<double>(columns.size())) {
       left = 0;
       if (++row == kMostRows) return false;
     }
