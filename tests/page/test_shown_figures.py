@@ -42,6 +42,27 @@ def record(folder: Path, scenario: str) -> tuple[Path, str]:
     return folder / "out", kafkasim("run", folder / "s.yaml", "--out", folder / "out")
 
 
+def test_a_result_with_skipped_records_that_no_figure_counts_has_its_page(tmp_path: Path) -> None:
+    result, summary = record(tmp_path, """
+name: A member is frozen before its first commit
+seed: 113
+duration: 30s
+topics: { orders: { partitions: 3, config: { min.insync.replicas: 2 } } }
+producers:
+  shop:
+    topic: orders
+    rate: 50/s
+    instances: 2
+    key: uniform(50)
+    config: { enable.idempotence: false, request.timeout.ms: 2000 }
+consumers:
+  billing: { topics: [orders], members: 2, config: { session.timeout.ms: 6000, heartbeat.interval.ms: 2000 } }
+timeline: [{ at: 10550ms, freeze: billing/1, for: 6s }]
+""")
+    assert "skips" in summary
+    assert (result / "page.json").exists()
+
+
 def amounts(result: Path) -> dict[str, float]:
     """By the metric of each figure."""
     return {row["metric"]: row["value"] for row in json.loads((result / "result.json").read_text())["measurements"]}

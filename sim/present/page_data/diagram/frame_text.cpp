@@ -114,7 +114,9 @@ class FrameText {
     for (const Problem& problem : run_.result.problems) {
       const bool applies = problem.kind == SymptomKind::skipped || problem.kind == SymptomKind::reordered ||
                            problem.kind == SymptomKind::passed || problem.figure == Figure::duplicated;
-      const Finding* finding = applies && problem.is_sum ? new_finding(problem) : nullptr;
+      // A problem without a figure has the statement of a finding, which needs its partitions.
+      const bool has_total = problem.is_sum && problem.figure != Figure::none;
+      const Finding* finding = applies && has_total ? new_finding(problem) : nullptr;
       if (finding == nullptr) continue;
       const Message statement = Message{problem.statement}.set({"partitions", Message{}});
       const bool is_line = std::count(step_.lines.begin(), step_.lines.end(), step_line(statement)) > 0;

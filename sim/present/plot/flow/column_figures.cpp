@@ -62,17 +62,18 @@ std::vector<FigureValue> values_in(const RunData& column, const SlideOptions& op
 }
 
 // Records add up over the clients. Several clients can count the same keys, and the longest wait stands for all.
-ColumnFigure column_figure(Figure figure, const std::vector<std::vector<FigureValue>>& columns) {
+// A variant without a harm has 0 of it. The column of a client has only the figures of that client.
+ColumnFigure column_figure(Figure figure, const std::vector<std::vector<FigureValue>>& columns, bool are_clients) {
   const FigureRow& row = row_of(figure);
   ColumnFigure found{figure, {}};
   bool is_printed = false;
   for (const std::vector<FigureValue>& values : columns) {
-    std::int64_t& amount = found.amounts.emplace_back(row.kind == RowKind::problem ? 0 : -1);
+    std::int64_t& amount = found.amounts.emplace_back(row.kind == RowKind::problem && !are_clients ? 0 : -1);
     for (const FigureValue& value : values) {
       if (value.figure != figure) continue;
       const bool adds = row.kind == RowKind::problem && figure != Figure::split_keys;
       found.is_sum = found.is_sum || (adds && amount > 0 && value.amount > 0);
-      amount = adds ? amount + value.amount : std::max(amount, value.amount);
+      amount = adds ? std::max<std::int64_t>(amount, 0) + value.amount : std::max(amount, value.amount);
       is_printed = is_printed || value.in_summary;
     }
   }
@@ -97,6 +98,7 @@ bool is_redundant(const ColumnFigure& candidate, const std::vector<ColumnFigure>
 
 std::vector<ColumnFigure> chosen_figures(std::span<const RunData> columns, const SlideOptions& options) {
   std::vector<std::vector<FigureValue>> values;
+  const bool are_clients = !columns.front().own_client.empty();
   bool has_fault = false;
   for (const RunData& column : columns) {
     values.push_back(values_in(column, options));
@@ -109,11 +111,12 @@ std::vector<ColumnFigure> chosen_figures(std::span<const RunData> columns, const
         figures.push_back(row.figure);
   if (columns.size() > 1)
     figures.insert(figures.end(), std::begin(kWaitFigures), std::end(kWaitFigures));
-  else if (column_figure(Figure::failed, values).largest() > 0)  // the age does not show how long sends fail
+  else if (column_figure(Figure::failed, values, are_clients).largest() >
+           0)  // the age does not show how long sends fail
     figures.push_back(Figure::outage);
   std::vector<ColumnFigure> candidates;
   for (const Figure figure : figures)
-    if (const ColumnFigure found = column_figure(figure, values);
+    if (const ColumnFigure found = column_figure(figure, values, are_clients);
         found.largest() > 0 && !is_redundant(found, candidates, has_fault))
       candidates.push_back(found);
   // Missing records always count. Of the others, a difference comes first, and a wait follows two harms to records.
@@ -193,7 +196,7 @@ std::vector<Panel> figure_strips(std::span<const RunData> columns, const SlideOp
                                     figure_ink(figure, i, figures),
                                     is_bold ? TextLabel::Style::bold : TextLabel::Style::plain});
       rows = std::max(rows, lines.size());
-      strips[i].stated.push_back({.figure = figure.figure, .amount = amount});
+      if (amount >= 0) strips[i].stated.push_back({.figure = figure.figure, .amount = amount});
       if (columns.size() == 1) left += text_width(text) * factor + kGap;
     }
     if (columns.size() > 1) top += kFigureLine * static_cast<double>(rows);

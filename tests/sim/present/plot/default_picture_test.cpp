@@ -110,10 +110,9 @@ producers: { p: { topic: t, rate: 100/s, config: { acks: 1 } }, q: { topic: u, r
 consumers: { g: { topics: [t] }, h: { topics: [u] } }
 )"} + kLeaderCrash;
   REQUIRE(testing::run_cli({"run", folder.write(scenario), "--out", folder.path("out")}).code == 0);
-  std::vector<std::int64_t> lost = stated(slide_chart({read_run(folder.path("out"), "")}, {}), Figure::lost);
-  REQUIRE(lost.size() == 2);
-  CHECK(std::min(lost[0], lost[1]) == 0);
-  CHECK(std::max(lost[0], lost[1]) == Approx(200).margin(3));
+  const std::vector<std::int64_t> lost = stated(slide_chart({read_run(folder.path("out"), "")}, {}), Figure::lost);
+  REQUIRE(lost.size() == 1);
+  CHECK(lost[0] == Approx(200).margin(3));
 }
 
 TEST_CASE("without a group, the age ends with the acknowledgement", "[plot]") {
