@@ -45,7 +45,6 @@ def record(folder: Path, scenario: str) -> tuple[Path, str]:
 def test_a_result_with_skipped_records_that_no_figure_counts_has_its_page(tmp_path: Path) -> None:
     result, summary = record(tmp_path, """
 name: A member is frozen before its first commit
-seed: 113
 duration: 30s
 topics: { orders: { partitions: 3, config: { min.insync.replicas: 2 } } }
 producers:

@@ -40,7 +40,7 @@ std::string heading(const std::vector<Result>& variants, const TextOptions& opti
   const std::size_t title_lines = lines.size();
   if (options.lesson || options.all_figures)
     for (const std::string& line : wrap(first.question, options.columns - 2)) lines.push_back("  " + line);
-  // The seed is printed on the first line that has room for it, or else on a line of its own.
+  // The seed is printed on the first line that has space for it, or else on a line of its own.
   std::size_t place = 0;
   while (place < lines.size() && width(lines[place]) + 2 + width(right) > options.columns) ++place;
   if (place == lines.size()) lines.emplace_back();

@@ -90,9 +90,12 @@ bool is_redundant(const ColumnFigure& candidate, const std::vector<ColumnFigure>
   const Figure figure = candidate.figure;
   if ((figure == Figure::outage || figure == Figure::blocked) && candidate.largest() < shortest_stop) return true;
   if (figure == Figure::median_latency || figure == Figure::median_end_to_end) return has_fault;
-  for (const ColumnFigure& other : chosen)
-    if (other.amounts == candidate.amounts || (other.figure == Figure::outage && figure == Figure::max_latency))
-      return true;
+  for (const ColumnFigure& other : chosen) {
+    // Two different harms to records can have the same count by chance.
+    const bool can_repeat = !candidate.harms_records() || row_of(other.figure).harm == row_of(figure).harm;
+    if (can_repeat && other.amounts == candidate.amounts) return true;
+    if (other.figure == Figure::outage && figure == Figure::max_latency) return true;
+  }
   return false;
 }
 
@@ -123,6 +126,7 @@ std::vector<ColumnFigure> chosen_figures(std::span<const RunData> columns, const
   // The pause is first if it is the summary's first problem.
   const auto rank = [&](const ColumnFigure& of) {
     if (of.figure == Figure::pause && columns.front().has_pause_panel) return 0;
+    if (are_clients && row_of(of.figure).harm == Harm::wrong_data) return 0;  // often no other column can have it
     return row_of(of.figure).harm == Harm::records_missing ? 0 : of.differs ? 1 : of.harms_records() ? 2 : 3;
   };
   stable_order(candidates, [&](const ColumnFigure& a, const ColumnFigure& b) { return rank(a) < rank(b); });
