@@ -26,7 +26,10 @@ set(MODULES
     live/scenario_history live/settings_table live/hints live/menu_actions live/menu_forms live/menu_dialog
     live/fault_menu live/exercise_menu live/exercise_verdict live/exercises
     live/course_records live/course live/playground live/rerun main)
-set(STYLES page details charts drawings diagram screen live quiz course exercises record_tour)
+set(STYLES page details charts drawings diagram screen workspace
+    live quiz course
+    exercises
+    record_tour)
 
 set(program "")
 foreach(module ${MODULES})

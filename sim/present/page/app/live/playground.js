@@ -8,7 +8,8 @@ import { findLesson, makeSearch, showLessons, showSearch } from "./lessons.js";
 import { parseFragment } from "./url_fragment.js";
 
 /** The labels of the views that hide the report. The name of such a view is also its URL fragment. */
-const VIEWS = { course: "Course", exercises: "Exercises", lessons: "Lessons", search: "Ask a question" };
+const VIEWS = { exercises: "Exercises", course: "Course", lessons: "Lessons", search: "Ask a question" };
+const FREE_PLAY = "free-play";
 /** A start cluster opens at this time, so that its logs have records before the first fault. */
 const OPENING_SECONDS = 5;
 
@@ -62,7 +63,8 @@ export class Playground {
   createNavigation() {
     const navigation = make(byId("start"), "nav");
     navigation.setAttribute("aria-label", "Parts of the playground");
-    for (const [view, label] of Object.entries({ cluster: "Playground", ...VIEWS })) {
+    make(navigation, "b", "", "kafkasim");
+    for (const [view, label] of Object.entries({ [FREE_PLAY]: "Free play", ...VIEWS })) {
       addButton(navigation, label, view, () => this.navigate(view));
     }
     return navigation;
@@ -75,21 +77,21 @@ export class Playground {
     make(root, "span", "", "Cluster:");
     const buttons = this.clusters.map(cluster => addButton(root, cluster.label, cluster.label.toLowerCase(), () => {
       this.cluster = cluster;
-      this.navigate("cluster");
+      this.navigate(FREE_PLAY);
     }));
     return { buttons, reset: addButton(root, "Start again", "reset", () => this.openCluster()) };
   }
 
   /** @param {string} view */
   navigate(view) {
-    history.pushState(null, "", view in VIEWS ? `#${view}` : "#");
+    history.pushState(null, "", `#${view}`);
     this.openStartView();
   }
 
   followHistory() {
     const { encodedSpec } = parseFragment(location.hash);
     if (encodedSpec && encodedSpec === this.rerun.link) this.showReport(this.rerun.lesson);
-    else if (encodedSpec || !location.hash || location.hash.slice(1) in VIEWS) this.rerun.restore(encodedSpec);
+    else if (encodedSpec || !location.hash.includes("@")) this.rerun.restore(encodedSpec);
   }
 
   /** Opens the view that the URL fragment names, or else the last start cluster with the user's changes. */
@@ -112,7 +114,7 @@ export class Playground {
     this.cluster = this.clusters.find(cluster => cluster === lesson) ?? this.cluster;
     const { buttons } = this.clusterTools;
     buttons.forEach((button, i) => button.setAttribute("aria-pressed", String(this.clusters[i] === lesson)));
-    this.showView(lesson === this.cluster ? "cluster" : "lesson");
+    this.showView(lesson === this.cluster ? FREE_PLAY : "lesson");
   }
 
   /** @param {string} view */
