@@ -28,7 +28,7 @@ set(MODULES
     live/course_records live/course live/playground live/rerun main)
 set(STYLES page details charts drawings diagram screen workspace
     live quiz course
-    exercises
+    exercises lessons
     record_tour)
 
 set(program "")
