@@ -7,7 +7,7 @@ set(app ${CMAKE_CURRENT_LIST_DIR}/app)
 set(MODULES
     common/dom common/cause_links common/shell_words
     model/state model/text model/search model/flow model/age model/outcome model/estimated_diagram model/steps
-    model/timeline_entries model/followed_stages model/arrivals
+    model/timeline_entries model/followed_stages model/arrivals model/record_labels
     charts/frame charts/lanes charts/pauses charts/line_chart charts/log_offsets charts/flow_charts charts/age_chart
     charts/throughput
     charts/time_charts charts/closeup charts/latency charts/picture_parts charts/order_picture charts/pause_picture
@@ -29,7 +29,7 @@ set(MODULES
 set(STYLES page details charts drawings diagram screen workspace
     live quiz course
     exercises lessons
-    record_tour)
+    record_tour record_keys)
 
 set(program "")
 foreach(module ${MODULES})
