@@ -21,7 +21,7 @@ set(MODULES
     diagram/broker_tiles diagram/stack_links diagram/diagram_legend diagram/cluster_view
     screen/record_markers screen/record_tour
     screen/playback screen/step_track screen/strip screen/flow_strips screen/queue_strips screen/comparison
-    screen/step_sentence screen/player screen/first_screen screen/svg_copy screen/slides
+    screen/step_sentence screen/space_key screen/player screen/first_screen screen/svg_copy screen/slides
     live/url_fragment live/engine live/editor live/editor_panel live/lessons live/scenario_changes
     live/scenario_history live/settings_table live/hints live/menu_actions live/menu_forms live/menu_dialog
     live/fault_menu live/exercise_menu live/exercise_verdict live/exercises

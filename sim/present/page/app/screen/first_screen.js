@@ -9,12 +9,15 @@ import { Playback } from "./playback.js";
 import { Player } from "./player.js";
 import { drawQueueStrips } from "./queue_strips.js";
 import { RecordTour } from "./record_tour.js";
+import { playOnSpace } from "./space_key.js";
 import { showSentence } from "./step_sentence.js";
 import { StepTrack } from "./step_track.js";
 
 /**
  * @typedef {object} ScreenOptions
  * @property {"h1" | "h2"} [heading]
+ * @property {HTMLElement} [headline] A `.workspace-heading`, which receives the sentence and the prompt. The screen
+ *   then has no title row, and its owner can append `title`, `variants` and `actions` elsewhere.
  * @property {(term: string) => boolean} [knows] Whether the reader knows a term. Without it, all terms are used.
  * @property {(t: number) => void} [onSeek]
  * @property {(index: number) => void} [onChoose] The user selected a variant.
@@ -22,11 +25,11 @@ import { StepTrack } from "./step_track.js";
  */
 
 /** In pixels. A narrower screen stacks its parts. */
-const MIN_WIDE = 700;
+const MIN_WIDE = 700, MIN_WIDE_STAGE = 560;
 
 export class FirstScreen {
   /**
-   * Call show() before any other method.
+   * Call show() before any other method. If `root` is a `.stage` or is inside one, the screen fills that stage.
    * @param {HTMLElement} root @param {ScreenOptions} options
    */
   constructor(root, options = {}) {
@@ -48,6 +51,7 @@ export class FirstScreen {
     this.drawnSize = "";
 
     root.classList.add("screen");
+    root.classList.toggle("in-stage", !!root.closest(".stage"));
     const head = make(root, "div", "screen-head");
     this.title = make(head, options.heading ?? "h1", "screen-title");
     this.variants = make(head, "div", "screen-variants");
@@ -66,7 +70,15 @@ export class FirstScreen {
     this.strips = make(root, "div", "screen-strips");
     this.player = new Player(root, this);
     this.tour = new RecordTour(this);
+    if (options.headline) {
+      const texts = make(options.headline, "div", "headline-texts");
+      texts.append(this.tour.root, this.prompt, this.sentence);
+      options.headline.append(this.counter);
+      options.headline.classList.add("screen-headline");
+      head.hidden = true;
+    }
     this.seekOnDrag();
+    if (!root.matches(".slide")) playOnSpace(this);
     new ResizeObserver(() => requestAnimationFrame(() => this.resize())).observe(this.stage);
   }
 
@@ -86,10 +98,11 @@ export class FirstScreen {
     return frame.t <= this.until + TIME_TOLERANCE ? frame : frames[indexAt(frames, this.until)];
   }
 
-  /** The sizes on which the drawing depends. The diagram scales itself. */
+  /** The sizes on which the drawing depends. A stacked diagram sets its own height. */
   get size() {
     const { root, stage } = this;
-    return [root.clientWidth, getComputedStyle(root).fontSize, this.showsChart && stage.clientHeight].join();
+    const fillsHeight = this.showsChart || root.matches(".in-stage:not(.is-narrow)");
+    return [root.clientWidth, getComputedStyle(root).fontSize, fillsHeight && stage.clientHeight].join();
   }
 
   /**
@@ -166,15 +179,13 @@ export class FirstScreen {
   handleKey(event) {
     /** @type {Record<string, () => void>} */
     const actions = {
-      " ": () => this.togglePlay(),
       ArrowLeft: () => this.goToStep(this.step - 1),
       ArrowRight: () => this.goToStep(this.step + 1),
       Home: () => this.goToStep(0),
       End: () => this.goToStep(Infinity),
     };
-    const onControl = event.target instanceof Element && event.target.closest("button, summary, input, [role=button]");
     const onScroller = event.target instanceof HTMLDivElement && event.target.scrollWidth > event.target.clientWidth;
-    if (!actions[event.key] || onScroller || event.defaultPrevented || event.key === " " && onControl) return false;
+    if (!actions[event.key] || onScroller || event.defaultPrevented) return false;
     event.preventDefault();
     actions[event.key]();
     return true;
@@ -200,6 +211,7 @@ export class FirstScreen {
   /** @private */
   showPlayState() {
     this.player.showState(this.playing);
+    this.root.classList.toggle("is-playing", this.playing);
     this.sentence.setAttribute("aria-live", this.playing ? "off" : "polite");
   }
 
@@ -245,7 +257,8 @@ export class FirstScreen {
   /** @private Draws the parts that do not depend on the time. */
   draw() {
     const { root, stage, run, diagram, showsChart } = this;
-    const stackWidth = root.clientWidth < MIN_WIDE ? root.clientWidth : undefined;
+    const minWide = root.matches(".in-stage") ? MIN_WIDE_STAGE : MIN_WIDE;
+    const stackWidth = root.clientWidth < minWide ? root.clientWidth : undefined;
     root.classList.toggle("is-narrow", stackWidth !== undefined);
     this.player.placeLegend(stackWidth !== undefined);
     root.classList.toggle("no-future", this.hidesFuture);

@@ -5,7 +5,7 @@ import { formatMoment } from "../model/text.js";
 
 /** Lengths in em. Buttons that have less than MIN_PITCH each leave the axis and form rows. */
 const PITCH = 1.5;
-const MIN_PITCH = 1.15;
+const MIN_PITCH = 1.3;
 const TICK_DISTANCE = 7;
 const LABEL_DISTANCE = 3.6;
 const POINTER_HEIGHT = 0.55;
