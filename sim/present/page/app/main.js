@@ -50,7 +50,14 @@ const dialog = (/** @type {string} */ id) => /** @type {HTMLDialogElement} */ (b
 /** The scenario and the command of a run, which a live report can change. */
 const currentData = () => rerun?.currentData() ?? data;
 
+if (data.lessons) {
+  byId("workspace").className = "workspace";
+  byId("headline").className = "workspace-heading";
+  byId("screen").className = "stage";
+  byId("headline").hidden = byId("dock").hidden = false;
+}
 const screen = new FirstScreen(byId("screen"), {
+  headline: data.lessons && byId("headline"),
   onSeek: showTime,
   onChoose: choose,
   onPick: (target, element) => {
@@ -58,6 +65,7 @@ const screen = new FirstScreen(byId("screen"), {
   },
 });
 screen.player.keepInView();
+if (data.lessons) byId("dock").append(screen.title, screen.variants, screen.actions);
 screen.title.id = "name";
 screen.tools.id = "tools";
 screen.prompt.id = "bet";
