@@ -23,15 +23,28 @@ from playgrounds import (
     apply_action,
     change_settings,
     compared,
-    open_menu,
+    heading,
     playground,
+    press_in_dock,
+    select_part,
+    served,
     shown_fingerprints,
     visit,
     wait,
 )
 
 LESSON = "acks-and-a-leader-crash"
-CHANGED = "#screen .click-tools:not([hidden])"
+CHANGED = "#dock [data-do=figures]:not([hidden])"
+
+BESIDE = ("return document.querySelector('#dock').getBoundingClientRect().left >= "
+          "document.querySelector('#screen').getBoundingClientRect().right - 1")
+OWN_SCENARIO = """name: My own cluster
+start: warm
+duration: 10s
+topics: { orders: { partitions: 1 } }
+producers: { checkout: { topic: orders, rate: 20/s, value.size: empirical(sizes) } }
+"""
+SIZES = "100B\n900B\n"
 
 
 class Session:
@@ -43,7 +56,7 @@ class Session:
         browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior",
                                        {"behavior": "allow", "downloadPath": str(folder)})
 
-    def press(self, name: str, root: str = "#screen") -> None:
+    def press(self, name: str, root: str = "#workspace") -> None:
         self.browser.find(f"{root} [data-do={name}]").click()
 
     def saved_result(self) -> Any:
@@ -63,10 +76,22 @@ class Session:
         self.press("link")
         visit(self.browser, self.browser.run("return window.copied"), CHANGED)
 
-    def start(self, cluster: str) -> None:
-        visit(self.browser, self.address)
-        self.press(cluster, "#start")
-        assert wait(self.browser, "!document.body.classList.contains('empty')")
+    def start(self, cluster: str = "") -> None:
+        """Opens the start cluster, or else a cluster by the link of an earlier release."""
+        visit(self.browser, f"{self.address}#1@5.000~{cluster}" if cluster else f"{self.address}#free-play")
+
+    def clock(self) -> float:
+        return float(self.browser.text("#screen .step-axis b").split()[0])
+
+    def is_playing(self) -> bool:
+        return self.browser.text("#screen [data-do=play]") == "Pause"
+
+    def open_files(self, **texts: str) -> None:
+        """Chooses files as after a click on Open. An underscore in a name stands for a dot."""
+        files = {self.folder / name.replace("_", "."): text for name, text in texts.items()}
+        for file, text in files.items():
+            file.write_text(text)
+        self.browser.find("#scenario-file").send_keys("\n".join(map(str, files)))
 
     def scenario(self) -> str:
         return self.browser.run("return document.querySelector('#draft textarea').value")
@@ -78,33 +103,40 @@ def lost(result: Any) -> int:
 
 def check_loss_and_fix(session: Session) -> None:
     browser = session.browser
-    visit(browser, session.address)
+    session.start()
     assert browser.run("return document.querySelector('#screen').getBoundingClientRect().bottom <= innerHeight + 1")
+    assert browser.run(BESIDE), "the dock covers the diagram"
     healthy = shown_fingerprints(browser)
+    press_in_dock(browser, "acks-1")
     apply_action(browser, "broker 1", "isolate-servers")
-    assert browser.text("#screen [data-do=play]") == "Pause", "the replay does not continue"
+    assert session.is_playing(), "the replay does not continue"
+    browser.keys(Keys.END)
     broken = shown_fingerprints(browser)
     count = lost(session.saved_result())
-    assert count > 0 and f"{count:,}" in browser.text(".task")
-    change_settings(browser, "checkout", "acks-all")
+    assert count > 0 and str(count) in browser.text("#headline .is-harm")
+    press_in_dock(browser, "acks-all")
+    assert re.fullmatch(rf"Fixed: {count} .*lost → 0", heading(browser)) and "outage" in browser.text("#headline")
+    assert browser.find("#screen .screen-strips").is_displayed()
     assert lost(session.saved_result()) == 0 and "isolate" in session.scenario()
     assert compared(browser)["acknowledged, then lost"] == (f"{count:,}", "0")
     repaired = shown_fingerprints(browser)
     for view in ("course", "exercises", "search", "lessons"):
         session.press(view, "#start")
         assert not browser.find("#screen").is_displayed()
-    browser.find(f"[data-file='{LESSON}.yaml']").click()
-    assert wait(browser, "document.querySelectorAll('#screen [data-do=variant]').length === 3")
-    session.press("cluster", "#start")
+    browser.run("document.querySelector(arguments[0]).click()", f"[data-file='{LESSON}.yaml']")
+    assert wait(browser, "document.querySelectorAll('#dock [data-do=variant]').length === 3")
+    session.press("free-play", "#start")
     assert shown_fingerprints(browser) == repaired, "a lesson has discarded the scenario"
-    for earlier in (broken, healthy):
+    session.press("reset")
+    assert shown_fingerprints(browser) == healthy
+    for earlier in (repaired, broken):
         session.press("undo")
         assert shown_fingerprints(browser) == earlier
 
 
 def check_late_click_and_seed(session: Session) -> None:
     browser = session.browser
-    visit(browser, session.address)
+    session.start("playground")
     browser.keys(Keys.END)
     apply_action(browser, "broker 1", "isolate-servers")
     first = session.saved_result()
@@ -120,17 +152,83 @@ def check_late_click_and_seed(session: Session) -> None:
 def check_lag(session: Session) -> None:
     """More members remove the lag only with more partitions."""
     browser = session.browser
-    session.start("lag")
+    session.start("playground-lag")
     change_settings(browser, "shipping", "members-4")
     before, after = (int(figure.replace(",", "")) for figure in compared(browser)["lag, peak"])
-    assert before > 2900 and after > 2900 and "partitions" in browser.text(".task")
+    assert before > 2900 and after > 2900 and not browser.text("#headline :is(.is-fixed, .is-harm)")
     change_settings(browser, "orders", "partitions-4")
-    assert int(compared(browser)["lag, peak"][1]) < 100
+    assert int(compared(browser)["lag, peak"][1]) < 100 and browser.text("#headline .is-fixed")
+
+
+def check_missing_records(session: Session) -> None:
+    """A latency that falls because records never arrive is marked, and is no gain."""
+    browser = session.browser
+    session.start("playground-lag")
+    change_settings(browser, "shipping", "process-50-ms", "poll-interval-3-s")
+    assert browser.text("#headline .is-harm") and "send to" not in browser.text("#headline").split("Cost")[0]
+    assert compared(browser)["send to delivery, max"][1].endswith("*")
+
+
+def check_player(session: Session) -> None:
+    """Space plays and pauses with any focus, nothing moves in a pause, and the replay has a limited speed."""
+    browser = session.browser
+    browser.size(1280, 720)
+    session.start("playground-order")
+    browser.keys(Keys.END, Keys.HOME)
+    assert session.clock() < 10
+    session.start("playground")
+    begin = time.monotonic()
+    apply_action(browser, "shipping/1", "crash")
+    assert wait(browser, "parseFloat(document.querySelector('#screen .step-axis b').textContent) > 8")
+    text = session.scenario()
+    browser.keys(Keys.SPACE)
+    assert not session.is_playing() and session.clock() - 5 <= 2.1 * (time.monotonic() - begin)
+    assert wait(browser, "document.getAnimations().every(animation => animation.playState !== 'running')")
+    for selector in ("#screen [data-pick]", "#dock [data-do=undo]", "#screen select", "#details summary"):
+        was_playing = session.is_playing()
+        browser.run("document.querySelector(arguments[0]).focus()", selector)
+        browser.keys(Keys.SPACE)
+        assert session.is_playing() != was_playing and session.scenario() == text, selector
+
+
+def check_opened_file(session: Session) -> None:
+    browser = session.browser
+    session.start()
+    healthy = shown_fingerprints(browser)
+    session.open_files(bad_yaml=OWN_SCENARIO.replace("partitions", "partitoins"), sizes=SIZES)
+    assert wait(browser, "document.querySelector('#dock .dock-status').textContent.includes('bad.yaml:4:21')")
+    assert shown_fingerprints(browser) == healthy
+    session.open_files(own_yaml=OWN_SCENARIO, sizes=SIZES)
+    assert wait(browser, "document.querySelector('#name').textContent === 'My own cluster'")
+    apply_action(browser, "broker 1", "crash")
+    session.saved_result()
+
+
+def check_served_file(session: Session) -> None:
+    """`playground FILE` has the navigation bar. Its options and its files apply to that file, and to no lesson."""
+    browser = session.browser
+    (session.folder / "own.yaml").write_text(OWN_SCENARIO)
+    (session.folder / "sizes").write_text(SIZES)
+    options = ["--seed", "7", "--set", "producers.checkout.rate=30/s"]
+    with served(session.program, str(session.folder / "own.yaml"), *options) as address:
+        visit(browser, address)
+        change_settings(browser, "checkout", "acks-1")
+        changed = shown_fingerprints(browser)
+        assert "30/s" in session.scenario() and "seed: 7" in session.scenario()
+        session.press("lessons", "#start")
+        browser.run("document.querySelector(arguments[0]).click()", f"[data-file='{LESSON}.yaml']")
+        assert wait(browser, "document.querySelectorAll('#dock [data-do=variant]').length === 3")
+        results = json.loads(subprocess.check_output([session.program, "run", LESSON, "--json"]))
+        assert shown_fingerprints(browser) == [result["fingerprint"][:8] for result in results]
+        session.press("free-play", "#start")
+        assert shown_fingerprints(browser) == changed
+        session.follow_link()
+        assert shown_fingerprints(browser) == changed
 
 
 def check_protocols(session: Session) -> None:
     """An eager rebalance pauses all four partitions, and the other protocols only the one that moves."""
-    session.start("rebalances")
+    session.start("playground-rebalances")
     apply_action(session.browser, "shipping", "join")
     for protocol, paused in (("cooperative", 1), ("consumer", 1), ("eager", 4)):
         change_settings(session.browser, "shipping", f"protocol-{protocol}")
@@ -139,7 +237,7 @@ def check_protocols(session: Session) -> None:
 
 
 def check_order(session: Session) -> None:
-    session.start("order")
+    session.start("playground-order")
     change_settings(session.browser, "checkout", "partitioner-round-robin")
     kept, broken = compared(session.browser)["processed out of key order"]
     change_settings(session.browser, "checkout", "partitioner-by-key")
@@ -149,7 +247,7 @@ def check_order(session: Session) -> None:
 def check_minimum_isr(session: Session) -> None:
     """The setting outlasts the next click, and both runs of the comparison have the longer traffic."""
     browser = session.browser
-    visit(browser, session.address)
+    session.start("playground")
     change_settings(browser, "checkout", "acks-all")
     change_settings(browser, "orders", "min-isr-3")
     browser.keys(Keys.END)
@@ -160,7 +258,7 @@ def check_minimum_isr(session: Session) -> None:
 
 def check_split_and_new_parts(session: Session) -> None:
     browser = session.browser
-    visit(browser, session.address)
+    session.start("playground")
     change_settings(browser, "cluster", "brokers-5", "add-group", "add-producer", "add-topic")
     apply_action(browser, "cluster", "split")
     assert "partition: [[broker 1, broker 2], [broker 3, broker 4, broker 5, controller 101]]" in session.scenario()
@@ -171,7 +269,7 @@ def check_split_and_new_parts(session: Session) -> None:
 
 
 def check_redeliveries(session: Session) -> None:
-    session.start("order")
+    session.start("playground-order")
     session.browser.keys(Keys.END)
     apply_action(session.browser, "shipping/1", "crash")
     assert compared(session.browser)["redeliveries"][1] != "0"
@@ -179,22 +277,21 @@ def check_redeliveries(session: Session) -> None:
 
 def check_record(session: Session) -> None:
     browser = session.browser
-    session.start("order")
-    open_menu(browser, "checkout")
+    session.start("playground-order")
+    select_part(browser, "checkout")
     browser.find(".menu-form input").send_keys('<b>", ]', Keys.ENTER)
-    assert wait(browser, "!document.querySelector('.fault-menu')"), browser.text(".menu-status")
-    assert 'alice<b>", ]' in browser.text("#screen") and browser.text("#screen [data-do=play]") == "Play"
+    assert wait(browser, "document.querySelector('#headline .record-tour:not([hidden])')"), browser.text("#dock")
+    assert 'alice<b>", ]' in browser.text("#workspace") and not session.is_playing()
 
 
 def check_rejected_change(session: Session) -> None:
     browser = session.browser
-    visit(browser, session.address)
+    session.start()
     apply_action(browser, "broker 3", "crash")
     text = session.scenario()
-    open_menu(browser, "cluster")
-    session.press("brokers-2", ".fault-menu")
-    assert wait(browser, "document.querySelector('.menu-status').textContent.includes('unchanged')")
-    assert session.scenario() == text
+    select_part(browser, "cluster")
+    press_in_dock(browser, "brokers-2")
+    assert browser.text("#dock .dock-status") and session.scenario() == text
 
 
 def check_lesson(session: Session) -> None:
@@ -230,42 +327,48 @@ def check_short_variant(session: Session) -> None:
     """The new duration must not end another variant before its last entry."""
     visit(session.browser, f"{session.address}#1@7~migrate-to-the-consumer-protocol")
     session.browser.find("#screen [data-pick][data-name='broker 3']").send_keys(Keys.ENTER)
-    session.press("freeze", ".fault-menu")
-    assert wait(session.browser, f"document.querySelector('{CHANGED}')"), session.browser.text(".fault-menu")
+    for name in ("more-faults", "freeze"):
+        press_in_dock(session.browser, name)
+    assert "freeze: broker 3" in session.scenario(), session.browser.text("#dock .dock-status")
 
 
 def check_keyboard(session: Session) -> None:
     browser = session.browser
-    has_focus = "document.activeElement.dataset.name === 'broker 2' && !document.querySelector('.fault-menu')"
-    visit(browser, session.address)
+    session.start()
     browser.run("document.querySelector('#screen [data-pick][data-name=\"broker 2\"]').focus()")
     browser.keys(Keys.ENTER, Keys.ESCAPE)
-    assert wait(browser, has_focus) and "broker 2" not in session.scenario()
-    browser.keys(Keys.ENTER, Keys.DOWN, Keys.DOWN, Keys.ENTER)
-    assert wait(browser, has_focus) and "freeze: broker 2" in session.scenario()
-    browser.keys(Keys.ENTER, Keys.ENTER)
-    assert wait(browser, has_focus) and "thaw: broker 2" in session.scenario()
+    assert browser.run("return document.activeElement.dataset.name") == "broker 2"
+    browser.keys(Keys.ENTER, Keys.DOWN, Keys.ENTER, Keys.DOWN, Keys.DOWN, Keys.DOWN, Keys.ENTER)
+    assert wait(browser, "document.activeElement.dataset.do === 'thaw'") and "freeze: broker 2" in session.scenario()
+    browser.keys(Keys.ENTER)
+    assert wait(browser, "document.querySelector('#draft textarea').value.includes('thaw: broker 2')")
 
 
 def check_link(session: Session) -> None:
     """The first action of a link cuts it, and then repairs it."""
     browser = session.browser
-    visit(browser, session.address)
+    session.start()
     browser.run("document.querySelector('#screen [data-name=\"checkout to broker 1\"]').focus()")
-    for entry in ("cut: checkout, from: broker 1", "heal: cut-1"):
-        browser.keys(Keys.ENTER, Keys.ENTER)
-        assert wait(browser, "!document.querySelector('.fault-menu')") and entry in session.scenario(), entry
+    browser.keys(Keys.ENTER)
+    for action, entry in (("cut", "cut: checkout, from: broker 1"), ("repair", "heal: cut-1")):
+        assert wait(browser, f"document.activeElement.dataset.do === '{action}'"), action
+        press_in_dock(browser, action)
+        assert entry in session.scenario(), entry
 
 
 def check_phone(session: Session) -> None:
     browser = session.browser
-    browser.size(360, 640, dark=True)
-    visit(browser, session.address)
-    apply_action(browser, "broker 1", "crash")
-    open_menu(browser, "checkout")
-    box = browser.run("return document.querySelector('.fault-menu').getBoundingClientRect().toJSON()")
-    assert box["left"] >= 0 and box["top"] >= 0 and box["right"] <= 360 and box["bottom"] <= 640, box
-    assert browser.run("return document.documentElement.scrollWidth") <= 360
+    browser.size(390, 844, dark=True, reduced_motion=True)
+    session.start("playground")
+    apply_action(browser, "broker 1", "isolate-servers")
+    press_in_dock(browser, "acks-all")
+    browser.keys(Keys.HOME)
+    for _ in range(browser.run("return document.querySelectorAll('#screen .step-buttons button').length")):
+        browser.run("scrollTo(0, 0)")
+        broker, player = browser.find("#screen [data-pick=broker]").rect, browser.find("#screen .screen-player").rect
+        assert broker["y"] + broker["height"] <= player["y"], heading(browser)
+        browser.keys(Keys.RIGHT)
+    assert browser.run("return document.documentElement.scrollWidth") <= 390
 
 
 def check_saved_report(session: Session) -> None:
@@ -273,26 +376,29 @@ def check_saved_report(session: Session) -> None:
     report = session.folder / "report.html"
     subprocess.run([session.program, "report", LESSON, "-o", str(report)], check=True, capture_output=True)
     visit(browser, f"{report.as_uri()}#1@3")
-    open_menu(browser, "broker 2")
-    session.press("crash", ".fault-menu")
+    select_part(browser, "broker 2")
+    press_in_dock(browser, "crash")
+    assert browser.run(BESIDE), "the dock covers the diagram"
     assert browser.text(".menu-entry") == "- { at: 3s, crash: broker 2 }"
     assert re.fullmatch(rf"kafkasim playground \S*{LESSON}.*", browser.text(".menu-command"))
 
 
 CHECKS = [check_loss_and_fix, check_late_click_and_seed, check_lesson, check_short_variant, check_keyboard,
           check_link, check_phone, check_saved_report, check_lag, check_protocols, check_order, check_minimum_isr,
-          check_split_and_new_parts, check_redeliveries, check_record, check_rejected_change, check_earlier_link]
+          check_split_and_new_parts, check_redeliveries, check_record, check_rejected_change, check_earlier_link,
+          check_missing_records, check_player, check_opened_file]
 
 
 def main() -> None:
     program, engine = sys.argv[1:]
     with playground(program, engine) as address, tempfile.TemporaryDirectory() as folder, Browser() as browser:
         session = Session(browser, program, address, pathlib.Path(folder))
-        for check in CHECKS:
+        checks = [*CHECKS, check_served_file] if engine == "server" else CHECKS
+        for check in checks:
             browser.size(1366, 768, reduced_motion=True)  # the animation would take most of the CPU time
             check(session)
             assert not (messages := browser.console_messages()), messages
-    print(f"{len(CHECKS)} checks of clicks passed")
+    print(f"{len(checks)} checks of clicks passed")
 
 
 if __name__ == "__main__":

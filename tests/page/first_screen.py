@@ -187,8 +187,8 @@ def phone(browser: Browser, page: pathlib.Path) -> Facts:
             name = card.get_attribute("data-name")
             browser.run("arguments[0].scrollIntoView({block: 'center'})", card)
             card.click()
-            yield f"{width} px: a click opens the menu of {name}", name in browser.text("dialog[open] h2").lower()
-            browser.run("document.querySelector('dialog[open]').close()")
+            yield f"{width} px: a click selects {name}", name in browser.text("#dock:not([hidden]) h2")
+            click(browser, "#dock [data-do=close]")
     browser.size(WIDTH, HEIGHT)
 
 

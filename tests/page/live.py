@@ -14,7 +14,6 @@ import re
 import subprocess
 import sys
 import tempfile
-import time
 
 from browser import Browser
 from playgrounds import (
@@ -163,6 +162,7 @@ def check_course(browser: Browser, address: str) -> list[str]:
     press(browser, "#course [data-do=later]")
     facts["the second picture"] = has_boxes("shop", 1)
     apply_action(browser, "broker 1", "crash", "#course")
+    press(browser, "#course [data-do=close]")
     browser.keys(Keys.END)
     facts["the failover"] = wait(browser, "document.querySelector('.boxes h3').textContent.includes('broker 2')")
     browser.keys("t")
@@ -208,7 +208,7 @@ def check_reruns(browser: Browser, program: Program, page: str) -> list[str]:
     def run_text(text: str) -> None:
         set_editor_text(browser, text)
         press(browser, "[data-do=again]")
-        wait(browser, "document.querySelector('#screen .run-status').hidden")
+        wait(browser, "document.querySelector('#dock .run-status').hidden")
 
     browser.size(1280)
     visit(browser, f"{page}#2@0")  # the run acks-1
@@ -216,7 +216,7 @@ def check_reruns(browser: Browser, program: Program, page: str) -> list[str]:
     change_settings(browser, "checkout", "acks-all")
     changed = shown_fingerprints(browser)
     expect("acks=all in the run acks-1", changed, program.fingerprints(FLAGSHIP, "--set", f"{path}=all")[1:2])
-    time.sleep(0.5)
+    wait(browser, "location.hash.includes('~.')")
     link = browser.run("return location.hash").lstrip("#")
     change_settings(browser, "cluster", "seed-7")
     seeded = shown_fingerprints(browser)
@@ -236,12 +236,12 @@ def check_reruns(browser: Browser, program: Program, page: str) -> list[str]:
     for _ in ("edit", "seed"):
         press(browser, "[data-do=undo]")
     expect("undo", shown_fingerprints(browser), changed)
-    visit(browser, f"{page}#{link}", ".change-heading")
+    visit(browser, f"{page}#{link}", "[data-do=figures]:not([hidden])")
     expect("a link reproduces the rerun", shown_fingerprints(browser), changed)
     visit(browser, f"{page}#1@0")
     press(browser, "#verdict td.bad:nth-child(3) .figure")
     press(browser, "#why .tries button")
-    wait(browser, "document.querySelector('.change-heading')")
+    wait(browser, "document.querySelector('[data-do=figures]:not([hidden])')")
     expect("a fix from the why panel", shown_fingerprints(browser), changed)
     return errors + browser.console_messages()
 

@@ -74,34 +74,51 @@ def shown_fingerprints(browser: Browser) -> list[str]:
     return re.findall(r"\b[0-9a-f]{8}\b", browser.text("#small"))
 
 
-def open_menu(browser: Browser, name: str, root: str = "#screen") -> None:
-    """Clicks a machine in the diagram with the mouse."""
+def select_part(browser: Browser, name: str, root: str = "#workspace") -> None:
+    """Clicks a part of the diagram with the mouse."""
     if browser.text(f"{root} [data-do=play]") == "Pause":
         browser.find(f"{root} [data-do=play]").click()
     card = browser.find(f"{root} [data-pick][data-name='{name}']")
-    browser.run("arguments[0].scrollIntoView({ block: 'center', inline: 'center' })", card)
+    browser.run("arguments[0].scrollIntoView({ block: innerWidth > 900 ? 'nearest' : 'center' })", card)
     card.click()
 
 
-def apply_action(browser: Browser, name: str, action: str, root: str = "#screen") -> None:
-    open_menu(browser, name, root)
-    browser.find(f".fault-menu [data-do={action}]").click()
-    assert wait(browser, "!document.querySelector('.fault-menu')"), browser.text(".fault-menu")
+def press_in_dock(browser: Browser, name: str, root: str = "#workspace") -> None:
+    """Presses a button of the dock, and waits for the end of its run."""
+    button = browser.find(f"{root} .dock [data-do={name}]")
+    browser.run("arguments[0].scrollIntoView({ block: 'nearest' })", button)
+    button.click()
+    assert wait(browser, "!document.querySelector('.dock[aria-busy]')")
+
+
+def is_offered(browser: Browser, name: str, root: str = "#workspace") -> bool:
+    return browser.run("return !!document.querySelector(arguments[0])", f"{root} .dock [data-do={name}]")
+
+
+def apply_action(browser: Browser, name: str, action: str, root: str = "#workspace") -> None:
+    select_part(browser, name, root)
+    if not is_offered(browser, action, root):
+        press_in_dock(browser, "more-faults", root)
+    press_in_dock(browser, action, root)
+    assert not (error := browser.text(f"{root} .dock-status")), error
 
 
 def change_settings(browser: Browser, name: str, *choices: str) -> None:
-    """Presses buttons among the settings of one menu, and closes it."""
-    open_menu(browser, name)
+    """Presses buttons among the settings of one part."""
+    select_part(browser, name)
     for choice in choices:
-        browser.find(f".fault-menu [data-do={choice}]").click()
-        assert wait(browser, "!document.querySelector('.menu-status').textContent.startsWith('Simulating')")
-        assert browser.text(".menu-status .change-heading"), browser.text(".menu-status")
-    browser.find(".fault-menu [data-do=close]").click()
-    assert wait(browser, "!document.querySelector('.fault-menu')")
+        press_in_dock(browser, choice)
+        assert not (error := browser.text("#dock .dock-status")), error
+
+
+def heading(browser: Browser) -> str:
+    return browser.text("#headline .screen-sentence b").replace("\u00a0", " ")
 
 
 def compared(browser: Browser) -> dict[str, tuple[str, str]]:
-    """The figures of the last step before and after the last change, by label."""
-    rows = browser.run("return [...document.querySelectorAll('#screen .change-tables tr:has(td + td)')]"
+    """The figures before and after the last change, by label."""
+    press_in_dock(browser, "figures")
+    rows = browser.run("return [...document.querySelectorAll('#dock .change-table tr:has(td + td)')]"
                        ".map(row => [...row.cells].map(cell => cell.textContent.replaceAll('\\u00a0', ' ')))")
+    press_in_dock(browser, "back")
     return {label: (before, after) for label, before, after in rows}

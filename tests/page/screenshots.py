@@ -5,7 +5,7 @@ Each line of standard input is: PAGE.html[#FRAGMENT] OUT.png WIDTH HEIGHT [dark]
 FRAGMENT is 2@13.6 (run 2 at 13.6 s), all@13, poster or card. `whole` captures the full height of the page.
 `unfolded` opens the details. SELECTOR captures only that element, at twice the resolution.
 
-The page `.` is the playground, which the kafkasim on the PATH serves. Its picture has the open menu of broker 1.
+The page `.` is free play in the playground, which the kafkasim on the PATH serves.
 """
 from __future__ import annotations
 
@@ -14,15 +14,14 @@ import sys
 import time
 
 from browser import Browser
-from playgrounds import open_menu, served, visit
+from playgrounds import served, visit
 
 PLAYGROUND = "."
 
 
 def open_playground(browser: Browser) -> None:
     with served("kafkasim") as address:
-        visit(browser, address)
-        open_menu(browser, "broker 1")
+        visit(browser, f"{address}#free-play")
 
 
 def main() -> None:

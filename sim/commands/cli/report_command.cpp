@@ -112,6 +112,15 @@ std::string remedies_of(const fs::path& directory, const std::string& run, const
   return "";
 }
 
+// A program that was moved without its lessons can still serve a report.
+bool has_shipped_scenarios() {
+  try {
+    return !shipped("scenarios").empty();
+  } catch (const OutputError&) {
+    return false;
+  }
+}
+
 std::string report_html(const std::string& directory, const ReportOptions& options, const Terminal& terminal) {
   const bool live = options.live || options.serve;
   const bool what_if = options.remedies;
@@ -141,6 +150,8 @@ std::string report_html(const std::string& directory, const ReportOptions& optio
     title = verdict->heading;
     contents.write_more_fields = [&verdict](JsonWriter& json) { write_test_verdict(json.key("test"), *verdict); };
     terminal.err << verdict->heading << "\n";
+  } else if (options.serve && has_shipped_scenarios()) {
+    contents.write_more_fields = [](JsonWriter& json) { write_playground_data(json); };
   }
   if (live && contents.sources.empty())
     throw OutputError{directory + ": does not contain its scenario, so the report cannot rerun it"};

@@ -34,6 +34,47 @@ bool has_changed(const TableLine& line, const std::vector<Result>& runs, const F
   return false;
 }
 
+std::int64_t highest_amount(const std::vector<FigureValue>& values, Figure figure) {
+  std::int64_t highest = 0;
+  for (const FigureValue& value : values)
+    if (value.figure == figure) highest = std::max(highest, value.amount);
+  return highest;
+}
+
+// compare_figures() leaves out what improves while more records go missing. The opposite comparison has it as worse.
+bool omits_improvements(const FigureComparison& comparison, const FigureComparison& opposite) {
+  int omitted = 0;
+  for (const FigureChange& change : opposite.changes) omitted += change.is_worse() ? 1 : 0;
+  for (const FigureChange& change : comparison.changes) omitted -= change.is_worse() ? 0 : 1;
+  return omitted > 0;
+}
+
+// Whether a line has a wait, or a harm other than missing records, that is lower than before.
+bool looks_better(const TableLine& line, const std::vector<FigureValue>& before,
+                  const std::vector<FigureValue>& after) {
+  const FigureRow* row = line.kind == RowKind::shown ? nullptr : find_figure(line.label);
+  if (row == nullptr || row->harm == Harm::records_missing || line.cells.front() == line.cells.back()) return false;
+  return (row->harm != Harm::none || row->is_time()) &&
+         highest_amount(after, row->figure) < highest_amount(before, row->figure);
+}
+
+void write_changes(JsonWriter& json, const FigureComparison& comparison) {
+  json.begin_array();
+  for (const FigureChange& change : comparison.changes) {
+    const FigureRow& row = row_of(change.after.figure);
+    if (!change.after.in_summary) continue;
+    json.record({{"name", row.name},
+                 {"label", row.label},
+                 {"client", change.after.client},
+                 {"before", amount_text(row.figure, change.before)},
+                 {"after", amount_text(row.figure, change.after.amount)},
+                 {"harm", name(row.harm)},
+                 {"count", adds_up(row.kind)},
+                 {"worse", change.is_worse()}});
+  }
+  json.end_array();
+}
+
 }  // namespace
 
 std::string comparison_json(ComparedRun before, ComparedRun after) {
@@ -46,8 +87,11 @@ std::string comparison_json(ComparedRun before, ComparedRun after) {
   json.raw(before.traffic_seconds);
   json.raw(after.traffic_seconds);
   json.end_array();
-  const FigureComparison comparison = compare_figures(figure_values(runs.front()), figure_values(runs.back()));
+  const std::vector<FigureValue> earlier = figure_values(runs.front()), later = figure_values(runs.back());
+  const FigureComparison comparison = compare_figures(earlier, later);
+  const bool misses_more = omits_improvements(comparison, compare_figures(later, earlier));
   json.field("trend", name(comparison.trend));
+  write_changes(json.key("changes"), comparison);
   json.key("rows").begin_array();
   for (const TableLine& line : measurement_table(runs, 1, TableRows::standard).lines) {
     json.begin_array();
@@ -55,6 +99,7 @@ std::string comparison_json(ComparedRun before, ComparedRun after) {
     json.string(line.label);
     for (const std::string& cell : line.cells) json.string(cell);
     json.boolean(has_changed(line, runs, comparison));
+    json.boolean(misses_more && looks_better(line, earlier, later));
     json.end_array();
   }
   json.end_array();

@@ -13,7 +13,9 @@ struct ComparedRun {
 };
 
 /// The summary's table for both runs, as
-/// {"traffic": [SECONDS, SECONDS], "trend": TREND, "rows": [[SECTION, LABEL, BEFORE, AFTER, HAS_CHANGED]]}.
+/// {"traffic": [SECONDS, SECONDS], "trend": TREND, "rows": [[SECTION, LABEL, BEFORE, AFTER, HAS_CHANGED, DISCOUNTED]],
+///  "changes": [{"name", "label", "client", "before", "after", "harm", "count", "worse"}]}.
+/// `trend` and `changes` come from compare_figures(). A row is discounted if it falls while more records go missing.
 std::string comparison_json(ComparedRun before, ComparedRun after);
 
 }  // namespace kafkasim::sim

@@ -20,14 +20,14 @@ set(MODULES
     diagram/broker_rows diagram/column_grid diagram/column_links diagram/broker_columns diagram/diagram_notes
     diagram/broker_tiles diagram/stack_links diagram/diagram_legend diagram/cluster_view
     screen/record_markers screen/record_tour
-    screen/playback screen/step_track screen/strip screen/flow_strips screen/queue_strips screen/comparison
+    screen/playback screen/step_track screen/strip screen/flow_strips screen/queue_strips screen/verdict screen/comparison
     screen/step_sentence screen/space_key screen/player screen/first_screen screen/svg_copy screen/slides
     live/url_fragment live/engine live/editor live/editor_panel live/lessons live/scenario_changes
-    live/scenario_history live/settings_table live/hints live/menu_actions live/menu_forms live/menu_dialog
-    live/fault_menu live/exercise_menu live/exercise_verdict live/exercises
-    live/course_records live/course live/playground live/rerun main)
+    live/scenario_history live/settings_table live/menu_actions live/menu_forms live/menu_dialog
+    live/dock_settings live/dock live/exercise_menu live/exercise_verdict live/exercises
+    live/course_records live/course live/free_play live/playground live/rerun main)
 set(STYLES page details charts drawings diagram screen workspace
-    live quiz course
+    live dock quiz course
     exercises lessons
     record_tour record_keys)
 

@@ -75,13 +75,15 @@ void write_playground_fields(JsonWriter& json) {
 
 }  // namespace
 
+void write_playground_data(JsonWriter& json, const std::string& exercise) {
+  write_playground_fields(json);
+  write_playground_exercises(json, exercise);
+}
+
 std::string playground_html(const std::string& exercise) {
   PageContents contents;
   contents.engine = PageEngine{kServedEngine, {}, {}};
-  contents.write_more_fields = [&](JsonWriter& json) {
-    write_playground_fields(json);
-    write_playground_exercises(json, exercise);
-  };
+  contents.write_more_fields = [&](JsonWriter& json) { write_playground_data(json, exercise); };
   return page_html(contents, "kafkasim: what does a Kafka cluster do when things break?");
 }
 

@@ -6,6 +6,11 @@
 
 namespace kafkasim::sim {
 
+class JsonWriter;
+
+/// Adds the fields to a page's data that make it the playground. Runs in that data become its free play.
+void write_playground_data(JsonWriter& json, const std::string& exercise = "");
+
 /// The page with the shipped lessons, the course and the answers. Throws OutputError if one of their files is missing.
 /// With the file of an exercise, the playground starts with that exercise.
 std::string playground_html(const std::string& exercise = "");

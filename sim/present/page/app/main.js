@@ -3,7 +3,7 @@ import { drawLatencyBreakdown } from "./charts/latency.js";
 import { TimeCharts } from "./charts/time_charts.js";
 import { causeLinkAt } from "./common/cause_links.js";
 import { addButton, byId, keepScrollPosition, make } from "./common/dom.js";
-import { openFaultMenu } from "./live/fault_menu.js";
+import { Dock } from "./live/dock.js";
 import { RerunController } from "./live/rerun.js";
 import { parseFragment } from "./live/url_fragment.js";
 import { firstRunIndex } from "./model/outcome.js";
@@ -50,22 +50,26 @@ const dialog = (/** @type {string} */ id) => /** @type {HTMLDialogElement} */ (b
 /** The scenario and the command of a run, which a live report can change. */
 const currentData = () => rerun?.currentData() ?? data;
 
-if (data.lessons) {
+const engine = document.getElementById("engine");
+// With an engine, the dock is always beside the diagram. Without one, a click opens it.
+if (engine) {
   byId("workspace").className = "workspace";
-  byId("headline").className = "workspace-heading";
+  Object.assign(byId("headline"), { className: "workspace-heading", hidden: false });
   byId("screen").className = "stage";
-  byId("headline").hidden = byId("dock").hidden = false;
 }
+/** @type {FirstScreen} */
 const screen = new FirstScreen(byId("screen"), {
-  headline: data.lessons && byId("headline"),
+  headline: engine ? byId("headline") : undefined,
   onSeek: showTime,
   onChoose: choose,
-  onPick: (target, element) => {
-    openFaultMenu({ target, element, screen, history: rerun?.history, command: currentData().command });
-  },
+  onPick: target => dock.pick(target),
+});
+const dock = new Dock(byId("dock"), screen, {
+  history: () => rerun?.history,
+  command: () => currentData().command,
+  isPermanent: !!engine,
 });
 screen.player.keepInView();
-if (data.lessons) byId("dock").append(screen.title, screen.variants, screen.actions);
 screen.title.id = "name";
 screen.tools.id = "tools";
 screen.prompt.id = "bet";
@@ -117,7 +121,7 @@ printAsSlides(screen);
 const whyPanel = new WhyPanel(data, runs, {
   goTo: (run, t) => seekRun(runs.indexOf(run), t),
   command: () => currentData().command,
-  tryChange: document.getElementById("engine") ? sets => rerun?.tryChange(sets) : null,
+  tryChange: engine ? sets => rerun?.tryChange(sets) : null,
 });
 
 /**
@@ -171,6 +175,9 @@ function select(index, t) {
   const run = runs[index];
   chosen = index;
   screen.show(run, { runs, title: run.title || data.question || run.scenario, t });
+  // The name of a start cluster, or of a scenario after clicks, says nothing about the run.
+  const isNamed = !rerun?.history.version.spec?.clicked && !rerun?.playground?.freePlay.isAtCluster;
+  screen.title.classList.toggle("unseen", !isNamed);
   byId("about").textContent = run.about;
   byId("about").hidden = !run.about;
   showScenario(emptied("scenario"), currentData());
@@ -282,6 +289,7 @@ function pickClients(label) {
 /** @param {number} t */
 function showTime(t) {
   if (!quiz.isWaiting) screen.prompt.hidden = true;  // the sentence of the step replaces the answer of the quiz
+  dock.update();
   zoom.follow(t);
   for (const chart of charts) chart.show(t);
   if (records) records.show(pictureAt(records.pictures, t));
@@ -374,6 +382,7 @@ function open(newRuns) {
   const first = data.test ? 0 : firstRunIndex(runs);
   const index = Number(fragment.run) >= 1 ? Math.min(runs.length, Number(fragment.run)) - 1 : first;
   showReport(index, Number.isNaN(fragment.t) ? undefined : fragment.t);
+  dock.reset();
   if (sideBySide) goToCharts();
   if (!fragment.run && !/^#(card|poster)$/.test(location.hash)) quiz.begin(runs);
   fragment = parseFragment("");
@@ -392,10 +401,9 @@ function show(newRuns, run, t) {
 }
 
 byId("to-card").onclick = () => showSummary(dialog("card"), currentData(), runs, screen.run, t => goTo(chosen, t));
-const engine = document.getElementById("engine");
 const firstRuns = data.runs.map(runOfEntry);
 if (engine) {
-  rerun = new RerunController(data, firstRuns, JSON.parse(engine.textContent || ""), screen, {
+  rerun = new RerunController(data, firstRuns, JSON.parse(engine.textContent || ""), screen, dock, {
     open,
     show,
     linkChanged: scheduleUrlUpdate,

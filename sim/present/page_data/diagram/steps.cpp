@@ -248,8 +248,10 @@ std::vector<DiagramStep> diagram_steps(const StepSources& run, const std::vector
   for (std::size_t i = 0; i < steps.size(); ++i) {
     DiagramStep& step = steps[i];
     const Instant until = i + 1 < steps.size() ? steps[i + 1].begin : ending.begin;
+    // Without an event during the traffic, the first step must not show the end of the run.
+    const Instant early = std::max(Instant{} + kEffectOfEvent, Instant{} + (traffic_end - Instant{}) / 10);
     step.shown =
-        i == 0 ? busiest_frame(step, frames, until)
+        i == 0 ? busiest_frame(step, frames, until < traffic_end ? until : std::min(until, early))
                : frame_with_effect(step, frames, step.begin + 1s < traffic_end ? std::min(until, traffic_end) : until);
     limit_lines(step);
   }

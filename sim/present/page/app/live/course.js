@@ -3,7 +3,7 @@ import { addButton, make } from "../common/dom.js";
 import { runOfEntry } from "../model/state.js";
 import { FirstScreen } from "../screen/first_screen.js";
 import { CourseRecords } from "./course_records.js";
-import { openFaultMenu } from "./fault_menu.js";
+import { Dock } from "./dock.js";
 import { setOption } from "./scenario_changes.js";
 import { ScenarioHistory, engineError } from "./scenario_history.js";
 
@@ -87,8 +87,12 @@ export class CoursePanel {
       heading: "h2",
       knows: term => this.knows(term),
       onSeek: t => this.showTime(t),
-      onPick: (target, element) => this.openMenu(target, element),
+      onPick: target => this.run && this.dock.pick(target),
     });
+    const dock = make(root, "aside");
+    dock.setAttribute("aria-label", "Actions and settings");
+    /** @type {Dock} */
+    this.dock = new Dock(dock, this.screen, { history: () => this.history, command: () => "", isPermanent: false });
     this.screen.prompt.setAttribute("aria-live", "polite");
     /** @type {ScenarioHistory} */
     this.history = new ScenarioHistory({
@@ -103,7 +107,7 @@ export class CoursePanel {
 
   /** @param {KeyboardEvent} event */
   handleKey(event) {
-    const isTaken = event.target instanceof Element && event.target.closest("select, dialog, .scroller");
+    const isTaken = event.target instanceof Element && event.target.closest("select, input, dialog, .scroller");
     if (isTaken || !this.root.offsetParent || event.ctrlKey || event.metaKey || event.altKey) return;
     const action = this.keys.get(event.key);
     if (action) {
@@ -122,17 +126,13 @@ export class CoursePanel {
     const { screen } = this;
     screen.prompt.hidden = !!this.run && screen.step < screen.steps.length - 1;
     this.records.seek(t);
+    this.dock.update();
   }
 
   /** @param {number} t */
   pauseAt(t) {
     this.screen.pause();
     this.screen.seek(t);
-  }
-
-  /** @param {MenuTarget} target @param {Element} element */
-  openMenu(target, element) {
-    if (this.run) openFaultMenu({ target, element, screen: this.screen, history: this.history, command: "" });
   }
 
   /** Opens the missed steps and then the one at which the student stopped, unless a step is open. */
@@ -216,6 +216,7 @@ export class CoursePanel {
   async open(index, visit = "lookup") {
     const hadFocus = this.root.contains(document.activeElement);
     this.screen.pause();
+    this.dock.hide();
     this.chooser.selectedIndex = this.index = index;
     this.run = null;
     this.history.select({ runs: [], command: "" });

@@ -19,7 +19,8 @@ export class EditorPanel {
     this.callbacks = callbacks;
     this.checkTimer = 0;
     this.root = byId("draft");
-    this.button = addButton(tools, "Edit as text", "text", () => this.setVisible(this.root.hidden));
+    this.button = addButton(tools, "Edit", "text", () => this.setVisible(this.root.hidden));
+    this.button.title = "Edit the scenario as text";
     this.editor = new Editor(this.root, { changed: () => this.scheduleCheck(), run: callbacks.run });
     /** Names the --set options that override the text. */
     this.options = make(this.root, "p", "take");

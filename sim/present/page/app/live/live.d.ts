@@ -36,17 +36,32 @@ interface MenuAction extends Change {
   note: string;
 }
 
-/** A setting in the menu of one part. */
+/** A setting of one part. A main setting has a few main choices. */
 interface MenuSetting {
   key: string; label: string; note: string;
-  choices: { text: string; isCurrent: boolean; change: Change }[];
+  choices: { text: string; isCurrent: boolean; isMain: boolean; change: Change }[];
 }
 
-/** The summary's table before and after a change. A row is [section, label, before, after, has changed]. */
-interface Comparison { traffic: [number, number]; trend: Trend; rows: [string, string, string, string, boolean][] }
+/** A harm that differs clearly between two runs. Unless it is a `count`, it is a time or a peak. */
+interface ComparedFigure {
+  name: string; label: string; client: string; before: string; after: string; harm: string;
+  count: boolean; worse: boolean;
+}
 
-/** A cluster with which the playground can start. */
-interface StartCluster extends Lesson { label: string; hint: string }
+/** The summary's table before and after a change. A row is [section, label, before, after, has changed, discounted]. */
+interface Comparison {
+  traffic: [number, number]; trend: Trend; rows: [string, string, string, string, boolean, boolean][];
+  /** The most serious one first. */
+  changes: ComparedFigure[];
+}
+
+/** The sentence above the diagram. `tone` is a CSS class of `text`, and `answer` that of a lesson. */
+interface Headline { text: string; detail: string; tone?: string; answer?: string }
+
+interface Lesson {
+  /** The files that the user has opened with the scenario. */
+  data?: { file: string; text: string }[];
+}
 
 interface Run {
   /** Replaces the title of the report while this run is selected. */
@@ -54,9 +69,11 @@ interface Run {
   /** The start of the settle phase. Absent in data of earlier releases. */
   timeline_end?: number;
   comparison?: Comparison & { change: string };
+  /** The run before the change. */
+  before?: Run;
 }
 interface PageData {
-  /** The start clusters, separated by lines with `---`. Each begins with the comment `# LABEL: HINT`. */
+  /** The start cluster and those of released links, separated by lines with `---`. Each begins with `# FILE`. */
   playground?: { file: string; text: string };
 }
 interface RunRequest {

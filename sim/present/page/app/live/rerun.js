@@ -21,18 +21,22 @@ const seedLine = text => text.match(/^seed:.*/m)?.[0];
 export class RerunController {
   /**
    * @param {PageData} data @param {Run[]} runs those of `data` @param {PackedEngine} packed
-   * @param {import("../screen/first_screen.js").FirstScreen} screen @param {Callbacks} callbacks
+   * @param {import("../screen/first_screen.js").FirstScreen} screen @param {import("./dock.js").Dock} dock
+   * @param {Callbacks} callbacks
    */
-  constructor(data, runs, packed, screen, callbacks) {
+  constructor(data, runs, packed, screen, dock, callbacks) {
     this.data = data;
     this.live = data.live || { sets: [], data: [] };
+    /** The scenario files of the page's own runs. */
+    this.ownSources = data.sources;
     this.screen = screen;
+    this.dock = dock;
     this.callbacks = callbacks;
     this.engine = new EngineClient(packed);
     this.link = "";
-    /** @type {Lesson | null} The scenario that the playground has opened. */
+    /** @type {Lesson | null} The scenario that the playground has opened. Null is that of the page's own runs. */
     this.lesson = null;
-    /** @type {Map<Lesson, Version>} The last version of each scenario that the user has left. */
+    /** @type {Map<Lesson | null, Version>} The last version of each scenario that the user has left. */
     this.left = new Map();
     this.panel = new EditorPanel(screen.tools, {
       run: () => this.runText(),
@@ -50,6 +54,9 @@ export class RerunController {
       show: callbacks.show,
       withDraft: spec => this.withDraft(spec),
     });
+    dock.head.append(screen.title, screen.variants, screen.tour.offers);
+    dock.foot.append(this.history.undoTools);
+    dock.links.append(this.history.keepTools, screen.actions);
     if (runs.length) this.history.select({ runs, command: data.command });
     /** @type {Playground | null} */
     this.playground = data.lessons ? new Playground(this, data.lessons) : null;
@@ -93,8 +100,9 @@ export class RerunController {
   /** @param {ScenarioSpec} spec @returns {RunRequest} */
   requestOf(spec) {
     const { file, seed, variant } = spec;
-    const sets = [...spec.complete ? [] : this.live.sets, ...spec.sets.map(setOption)];
-    return { file, text: this.textOf(spec), data: this.live.data, seed, sets, variant, run: true };
+    const sets = [...spec.complete || this.lesson ? [] : this.live.sets, ...spec.sets.map(setOption)];
+    const data = [...this.live.data, ...this.lesson?.data ?? []];
+    return { file, text: this.textOf(spec), data, seed, sets, variant, run: true };
   }
 
   /** The data of the report, with the scenario and the command of the current version. */
@@ -103,13 +111,12 @@ export class RerunController {
     return spec ? { ...this.data, command, sources: [{ file: spec.file, text: this.textOf(spec) }] } : this.data;
   }
 
-  /** Updates the editor, the hint and the link for the run on the screen. */
+  /** Updates the editor and the link for the run on the screen. */
   async follow() {
     const { version } = this.history;
     const { text, sets } = this.requestOf(this.withDraft(this.currentSpec()));
     this.panel.show(text, sets);
-    this.playground?.showHint();
-    const link = version.spec || this.playground ? await encodeSpec(version.spec ?? this.originalSpec()) : "";
+    const link = version.spec || this.lesson ? await encodeSpec(version.spec ?? this.originalSpec()) : "";
     if (version !== this.history.version) return;
     this.link = link;
     this.callbacks.linkChanged();
@@ -139,22 +146,22 @@ export class RerunController {
 
   /**
    * Leaves the current scenario, and keeps its history.
-   * @param {Lesson} lesson @param {Version} version
+   * @param {Lesson | null} lesson @param {Version} version
    */
   switchTo(lesson, version) {
-    if (this.lesson && this.history.version.runs.length) this.left.set(this.lesson, this.history.version);
+    if (this.history.version.runs.length) this.left.set(this.lesson, this.history.version);
     this.lesson = lesson;
-    const question = lesson.topic && lesson.question;
-    Object.assign(this.data, { sources: [lesson], command: version.command, question });
+    const question = lesson?.topic && lesson.question;
+    Object.assign(this.data, { sources: lesson ? [lesson] : this.ownSources, command: version.command, question });
     this.history.select(version);
     document.body.classList.toggle("empty", !version.runs.length);
   }
 
   /**
    * Shows a scenario as the user has left it. Returns false if it has not run yet.
-   * @param {Lesson} lesson @param {number} t
+   * @param {Lesson | null} lesson
    */
-  resume(lesson, t) {
+  resume(lesson) {
     const isOpen = lesson === this.lesson && this.history.version.runs.length > 0;
     const version = isOpen ? this.history.version : this.left.get(lesson);
     if (!version) return false;
@@ -162,7 +169,9 @@ export class RerunController {
       this.follow();
     } else {
       this.switchTo(lesson, version);
-      this.callbacks.show(version.runs, version.runs[0], version.previous?.t ?? t);
+      this.callbacks.show(version.runs, version.runs[0], version.previous?.t ?? 0);
+      if (!version.previous) this.screen.goToStep(0);
+      this.dock.reset();
     }
     return true;
   }
@@ -199,6 +208,7 @@ export class RerunController {
     const spec = encodedSpec ? await decodeSpec(encodedSpec) : null;
     if (this.playground && !await this.playground.openLinked(spec)) return;
     if (!spec || spec.text === undefined && !spec.sets.length && !spec.seed) return;
+    if (spec.text === undefined && !spec.sets.length && spec.seed === this.currentSpec().seed) return;
     this.callbacks.choose(spec.variant);
     const seed = spec.seed || (spec.complete ? "" : this.currentSpec().seed);
     const response = await this.history.rerun({ ...spec, seed }, "Changes of the link", {}, t || 0);

@@ -1,6 +1,7 @@
 // One scenario and its earlier versions. Each click, setting and edit makes a version, and Undo returns to the last.
 import { addButton, copyButton, make } from "../common/dom.js";
 import { formatDuration } from "../model/text.js";
+import { verdictOf } from "../screen/verdict.js";
 import { asChangedRun, longerDuration } from "./scenario_changes.js";
 import { encodeSpec } from "./url_fragment.js";
 
@@ -27,12 +28,17 @@ export class ScenarioHistory {
     /** @type {Version} */
     this.version = { runs: [], command: "" };
     this.link = "";
-    this.root = make(host.screen.tools, "span", "click-tools");
-    this.undoButton = addButton(this.root, "Undo", "undo", () => this.undo());
-    addButton(this.root, "Save scenario", "save", () => this.save());
+    host.screen.playback.allowsActions = true;
+    /** The buttons that take changes back, and those that keep them. The host can move both. */
+    this.undoTools = make(host.screen.tools, "span", "click-tools");
+    this.undoButton = addButton(this.undoTools, "Undo", "undo", () => this.undo());
+    this.resetButton = addButton(this.undoTools, "Start again", "reset", () => this.reset());
+    this.keepTools = make(host.screen.tools, "span", "click-tools");
+    addButton(this.keepTools, "Save", "save", () => this.save()).title = "Download the scenario file";
     const address = () => `${location.href.split("#")[0]}#1@${host.screen.t.toFixed(3)}~${this.link}`;
-    copyButton(this.root, "Copy link", address).dataset.do = "link";
-    this.root.hidden = true;
+    const share = Object.assign(copyButton(this.keepTools, "Share", address), { title: "Copy a link to this run" });
+    share.dataset.do = "link";
+    this.undoTools.hidden = this.keepTools.hidden = true;
     this.status = make(host.screen.tools, "p", "run-status");
     this.progress = make(this.status, "span");
     addButton(this.status, "Stop", "stop", () => host.engine.stop());
@@ -54,12 +60,21 @@ export class ScenarioHistory {
    */
   async select(version) {
     this.version = version;
-    this.root.hidden = !version.spec && !version.previous;
+    this.undoTools.hidden = !version.spec && !version.previous;
+    this.keepTools.hidden = !version.runs.length;
     this.undoButton.disabled = !version.previous;
     this.undoButton.title = version.previous ? `Undo: ${version.previous.change}` : "";
-    if (this.root.hidden) return;
+    this.resetButton.disabled = !version.spec || !this.original();
+    if (!version.runs.length) return;
     const link = await encodeSpec(version.spec ?? this.host.originalSpec(version.runs[0]));
     if (version === this.version) this.link = link;
+  }
+
+  /** The last change that started from the unchanged scenario. */
+  original() {
+    let { previous } = this.version;
+    while (previous?.version.spec) previous = previous.version.previous;
+    return previous;
   }
 
   /**
@@ -79,7 +94,7 @@ export class ScenarioHistory {
   }
 
   /**
-   * Applies an item of a menu to the run on the screen. After a timeline entry, the replay continues from its time.
+   * Applies an action or a setting to the run on the screen. After a timeline entry, the replay continues from its time.
    * @param {Change} change @param {number} t
    */
   async apply({ label, entry, edits = [] }, t) {
@@ -112,6 +127,7 @@ export class ScenarioHistory {
 
     const runs = page.runs.map(entry => asChangedRun(entry, change, !!spec.clicked));
     const run = runs.find(other => other.comparison) ?? runs[0];
+    if (run.comparison) run.before = oldRun;
     const { text } = page.sources[0];
     const variant = runs.length > 1 ? "" : run.variant;
     const written = changes.edit ? { sets: [], seed: "", complete: true } : {};
@@ -120,6 +136,7 @@ export class ScenarioHistory {
     this.select({ spec: { ...spec, ...written, text, variant }, runs, command: page.command, previous });
     host.show(runs, run, t ?? screen.t);
     if (wasAtResult) screen.goToStep(Infinity);
+    if (t === undefined) screen.announce(verdictOf(run));
     return response;
   }
 
@@ -129,6 +146,18 @@ export class ScenarioHistory {
     this.select(previous.version);
     this.host.show(previous.version.runs, previous.run, previous.t);
     if (this.undoButton.disabled) this.host.screen.player.playButton.focus({ preventScroll: true });
+  }
+
+  /** Returns to the unchanged scenario. Undo brings the changes back. */
+  reset() {
+    const { version, host: { screen } } = this;
+    const original = this.original();
+    if (!original) return;
+    const previous = { version, run: screen.run, t: screen.t, change: "Start again" };
+    this.select({ ...original.version, drafts: undefined, previous });
+    this.host.show(original.version.runs, original.run, 0);
+    screen.goToStep(0);
+    this.undoButton.focus({ preventScroll: true });
   }
 
   async save() {

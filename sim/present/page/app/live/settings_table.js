@@ -1,4 +1,4 @@
-// The settings that the menus offer for each part of the cluster. They all apply from the start. It uses no DOM.
+// The settings that the dock offers for each part of the cluster. They all apply from the start. It uses no DOM.
 import { clientOf } from "./scenario_changes.js";
 
 /**
@@ -7,6 +7,7 @@ import { clientOf } from "./scenario_changes.js";
  * @property {string} key @property {string} label @property {string} note
  * @property {(part: Part) => string | number | undefined} current Undefined means that the part has no such setting.
  * @property {(part: Part) => (string | number)[]} choices
+ * @property {(string | number)[]} [main] The few choices of a main setting.
  * @property {(part: Part, choice: string) => string[]} edits Each is PATH=VALUE.
  */
 
@@ -100,21 +101,23 @@ const SETTINGS = {
   ],
   topic: [
     {
-      key: "partitions", label: "Partitions",
+      key: "partitions", label: "Partitions", main: [1, 3, 6],
       note: "A group gives each partition to one member, so more members need more partitions.",
       current: ({ values }) => values.partitions,
       choices: () => [1, 2, 3, 4, 6, 8, 12],
       edits: ({ run, name }, count) => placement(run, name, { partitions: Number(count) }),
     },
     {
-      key: "replicas", label: "Replicas", note: "The number of brokers that have a copy of each partition.",
+      key: "replicas", label: "Replicas", main: [1, 2, 3],
+      note: "The number of brokers that have a copy of each partition.",
       current: ({ values }) => values["replication factor"],
       choices: ({ run }) => upTo(Math.min(7, brokerCount(run))),
       edits: ({ run, name }, count) => placement(run, name, { replicas: Number(count) }),
     },
     {
-      key: "min-isr", label: "Minimum ISR (min.insync.replicas)",
-      note: "With fewer in-sync replicas, writes with acks=all fail. Kafka limits it to the number of replicas.",
+      key: "min-isr", label: "Minimum ISR", main: [1, 2, 3],
+      note: "min.insync.replicas. With fewer in-sync replicas, writes with acks=all fail. "
+        + "Kafka limits it to the number of replicas.",
       current: ({ run, name }) => run.settings.min_isr[name],
       choices: ({ values }) => upTo(Math.min(7, Number(values["replication factor"]))),
       edits: ({ name }, count) => [`topics.${name}.config.min.insync.replicas=${count}`],
@@ -127,13 +130,15 @@ const SETTINGS = {
   ],
   producer: [
     {
-      key: "rate", label: "Rate", note: "The records that each instance of the application sends.",
+      key: "rate", label: "Rate", main: ["1/s", "10/s", "1,000/s"],
+      note: "The records that each instance of the application sends.",
       ...listed("producers.NAME.rate", "rate", literals(["1/s", "10/s", "50/s", "100/s", "200/s", "1,000/s"])),
     },
     {
       key: "keys", label: "Keys", note: "Records with the same key belong together, such as those of one customer.",
       ...listed("producers.NAME.key", "key", {
-        "none": "none", "one": pair("constant(k0)", "always k0"), "ten": pair("uniform(10)", "10 keys"),
+        "none": "none", "one": pair("constant(k0)", "always k0"),
+        "four": pair("sequence(4)", "4 keys, round-robin"), "ten": pair("uniform(10)", "10 keys"),
         "hundred": pair("uniform(100)", "100 keys"), "hot key": pair("hot(80%, 100)", "100 keys, one hot key"),
       }),
     },
@@ -144,7 +149,8 @@ const SETTINGS = {
         { "by key": pair("null", "default"), "round-robin": pair("round_robin", "round-robin") }),
     },
     {
-      key: "acks", label: "acks", note: "The producer waits for no broker, the leader, or all in-sync replicas.",
+      key: "acks", label: "acks", main: ["0", "1", "all"],
+      note: "The producer waits for no broker, the leader, or all in-sync replicas.",
       current: ({ values }) => values.acks,
       choices: () => ["0", "1", "all"],
       // Kafka rejects an explicit enable.idempotence=true without acks=all.
@@ -162,7 +168,8 @@ const SETTINGS = {
   ],
   group: [
     {
-      key: "members", label: "Members", note: "The consumers that share the partitions when the run starts.",
+      key: "members", label: "Members", main: [1, 2, 3],
+      note: "The consumers that share the partitions when the run starts.",
       current: ({ values }) => values.members,
       choices: () => [1, 2, 3, 4, 6, 8, 12],
       edits: ({ name }, count) => [`consumers.${name}.members=${count}`],
@@ -207,7 +214,8 @@ const SETTINGS = {
   ],
   pipeline: [
     {
-      key: "delivery", label: "Delivery", note: "Whether a crash can repeat outputs, skip them, or do neither.",
+      key: "delivery", label: "Delivery", main: ["at_least_once", "at_most_once", "transactional"],
+      note: "Whether a crash can repeat outputs, skip them, or do neither.",
       current: ({ values }) => values.delivery,
       choices: () => ["at_least_once", "at_most_once", "transactional"],
       edits: ({ name }, choice) => [`pipelines.${name}.delivery=${choice}`],
@@ -245,16 +253,32 @@ export function settingsOf(run, target) {
   const owner = part.kind === "cluster" ? "the cluster" : `${part.kind} ${part.name}`;
   const rows = (part.values && SETTINGS[part.kind] || [])
     .filter(setting => !part.lacks.includes(setting.key) && setting.current(part) !== undefined);
-  const settings = rows.map(({ key, label, note, current, choices, edits }) => {
+  const settings = rows.map(({ key, label, note, main, current, choices, edits }) => {
     const before = String(current(part));
     const texts = [...new Set([...choices(part).map(String), before])];
     const changeTo = (/** @type {string} */ text) => ({
       label: `${label} of ${owner}: ${before} → ${text}`, edits: text === before ? [] : edits(part, text),
     });
-    const offered = texts.map(text => ({ text, isCurrent: text === before, change: changeTo(text) }));
+    const isMain = (/** @type {string} */ text) => !!main && (text === before || main.map(String).includes(text));
+    const offered = texts
+      .map(text => ({ text, isCurrent: text === before, isMain: isMain(text), change: changeTo(text) }));
     return { key, label, note, choices: offered };
   });
   return { owner, settings };
+}
+
+/**
+ * The parts that have settings, in the order in which a record passes them. The cluster comes last.
+ * @param {Run} run @returns {MenuTarget[]}
+ */
+export function partsOf(run) {
+  const producers = [...new Set(Object.keys(run.settings.producers).map(clientOf))];
+  return [
+    ...producers.map(name => ({ kind: "producer", name })),
+    ...topicsOf(run).map(name => ({ kind: "topic", name })),
+    ...Object.keys(run.groups).map(name => ({ kind: "group", name })),
+    { kind: "cluster", name: "cluster" },
+  ];
 }
 
 /** @param {Run} run @param {string[]} names @param {string} stem */
@@ -264,7 +288,7 @@ function freeName(run, names, stem) {
 }
 
 /**
- * The parts that the menu of the cluster or of a topic can add. The cluster adds clients to its first topic.
+ * The parts that the user can add to the cluster or to a topic. The cluster adds clients to its first topic.
  * @param {Run} run @param {MenuTarget} target @returns {MenuAction[]}
  */
 export function additionsOf(run, { kind, name }) {

@@ -1,14 +1,13 @@
-// The table of the last step. It compares the variants, or a changed run with the run before the change.
+// The tables that compare the variants on the last step, and a changed run with the run before the change.
 import { make } from "../common/dom.js";
 import { worstProblem } from "../model/outcome.js";
-import { formatCount, formatDuration, keepUnitsAttached } from "../model/text.js";
+import { formatCount, keepUnitsAttached } from "../model/text.js";
+import { trafficText } from "./verdict.js";
 
 /** @typedef {{label: string, values: string[], isText?: boolean}} FigureColumn It has a value for each run. */
 
 /** With more figures than this, a row has no space for a sentence. */
 const MAX_FIGURES_WITH_PROBLEM = 2;
-/** The rows before and after a change stand in up to this many tables side by side. */
-const CHANGE_TABLES = 3, MIN_TABLE_ROWS = 5;
 
 /**
  * A number from 1,000 on gets separators and no decimals.
@@ -51,38 +50,26 @@ function columnsOf(runs) {
 }
 
 /**
- * @param {HTMLElement} root @param {NonNullable<Run["comparison"]>} comparison @param {Comparison["rows"]} rows
- * @param {string} remark
+ * The summary's table before and after a change. The figures that differ come first.
+ * @param {HTMLElement} root @param {NonNullable<Run["comparison"]>} comparison
  */
-function showBeforeAndAfter(root, { change, traffic }, rows, remark) {
-  const [before, after] = traffic.map(seconds => formatDuration(seconds));
-  const lengths = before === after ? `Both runs send for ${after}.` : `The runs send for ${before} and for ${after}.`;
-  const heading = make(root, "p", "change-heading");
-  make(heading, "b", "", `${change}. `);
-  heading.append(`${lengths} ${remark}`);
-  const tables = make(root, "div", "change-tables");
-  const size = Math.max(MIN_TABLE_ROWS, Math.ceil(rows.length / CHANGE_TABLES));
-  for (let first = 0; first < rows.length; first += size) {
-    const table = make(tables, "table");
-    const head = make(table, "tr");
-    make(head, "td");
-    for (const label of ["before", "after"]) make(head, "th", "", label).scope = "col";
-    for (const [, label, earlier, later, hasChanged] of rows.slice(first, first + size)) {
-      const line = make(table, "tr", hasChanged ? "is-changed" : "");
-      make(line, "th", "is-text", label).scope = "row";
-      for (const value of [earlier, later]) make(line, "td", "", keepUnitsAttached(value));
-    }
+export function showChangeTable(root, comparison) {
+  const { change, rows } = comparison;
+  make(root, "p", "change-heading", keepUnitsAttached(`${change}. ${trafficText(comparison)}`));
+  if (rows.some(([, , , , , isDiscounted]) => isDiscounted)) {
+    make(root, "p", "change-note", "* This figure does not count as better, because more records are missing.");
   }
-}
-
-/**
- * Shows only the figures that the last change has affected.
- * @param {HTMLElement} root @param {Run} run
- */
-export function showChangedRows(root, { comparison }) {
-  if (!comparison) return;
-  const rows = comparison.rows.filter(([, , , , hasChanged]) => hasChanged);
-  showBeforeAndAfter(root, comparison, rows, rows.length ? "These figures differ:" : "No figure differs notably.");
+  const table = make(root, "table", "change-table");
+  const head = make(table, "tr");
+  make(head, "td");
+  for (const label of ["before", "after"]) make(head, "th", "", label).scope = "col";
+  const ordered = [true, false].flatMap(differs => rows.filter(([, , , , hasChanged]) => hasChanged === differs));
+  for (const [, label, before, after, hasChanged, isDiscounted] of ordered) {
+    const line = make(table, "tr", isDiscounted ? "is-discounted" : hasChanged ? "is-changed" : "");
+    make(line, "th", "", label).scope = "row";
+    make(line, "td", "", keepUnitsAttached(before));
+    make(line, "td", "", keepUnitsAttached(after) + (isDiscounted ? "*" : ""));
+  }
 }
 
 /**
@@ -91,10 +78,7 @@ export function showChangedRows(root, { comparison }) {
  */
 export function showComparison(root, runs, selected) {
   root.textContent = "";
-  if (selected.comparison) {
-    showBeforeAndAfter(root, selected.comparison, selected.comparison.rows, "");
-    return;
-  }
+  if (selected.comparison) return;  // the verdict takes its place
   const columns = columnsOf(runs);
   if (!columns.length) return;
   const table = make(root, "table");

@@ -12,6 +12,7 @@ import { RecordTour } from "./record_tour.js";
 import { playOnSpace } from "./space_key.js";
 import { showSentence } from "./step_sentence.js";
 import { StepTrack } from "./step_track.js";
+import { verdictOf } from "./verdict.js";
 
 /**
  * @typedef {object} ScreenOptions
@@ -49,6 +50,10 @@ export class FirstScreen {
     /** @type {{view: ClusterView | null, strips: FlowStrips, track: StepTrack, frame?: Frame} | null} */
     this.drawn = null;
     this.drawnSize = "";
+    /** @type {Headline | null} It replaces the sentence until the playhead moves. */
+    this.announced = null;
+    /** @type {PickTarget | null} The part of the diagram that has a frame. */
+    this.selection = null;
 
     root.classList.add("screen");
     root.classList.toggle("in-stage", !!root.closest(".stage"));
@@ -156,6 +161,32 @@ export class FirstScreen {
    */
   follow(id) { this.tour.open(id); }
 
+  /** @param {Headline | null} headline It replaces the sentence until the playhead moves. */
+  announce(headline) {
+    this.announced = headline;
+    this.showHeadline();
+  }
+
+  /**
+   * The sentence of a step with the state of one of its frames.
+   * @param {number} step @param {Frame} frame @returns {Headline}
+   */
+  sentenceOf(step, frame) {
+    const { kind, lines, answer, t } = this.diagram.steps[step];
+    const time = kind === "start" || kind === "result" ? "" : `${formatDuration(t)}: `;
+    return { text: time + asSentences(this.run, lines), detail: asSentences(this.run, [frame.text]), answer };
+  }
+
+  /** @param {PickTarget | null} target The part of the diagram that gets a frame. */
+  select(target) {
+    this.selection = target;
+    const name = target?.kind === "link" ? `${target.client} to ${target.broker}` : target?.name;
+    for (const part of this.stage.querySelectorAll("[data-pick]")) {
+      const isSelected = part.getAttribute("data-pick") === target?.kind && part.getAttribute("data-name") === name;
+      part.toggleAttribute("data-selected", isSelected);
+    }
+  }
+
   play() {
     if (this.t >= this.end - TIME_TOLERANCE) this.goToStep(0);
     this.playback.start(this);
@@ -250,6 +281,8 @@ export class FirstScreen {
   moveTo(t, step) {
     this.t = Math.max(0, Math.min(this.end, t));
     this.step = step ?? stepAt(this.diagram, this.t);
+    if (this.announced && this.drawn) this.drawn.frame = undefined;
+    this.announced = null;
     this.update();
     this.options.onSeek?.(this.t);
   }
@@ -272,7 +305,8 @@ export class FirstScreen {
       this.pause();
       if (!this.hidesFuture) this.options.onPick?.(target, element);
     };
-    const viewOptions = { onPick, knows: this.options.knows, choice: this.choice, stackWidth };
+    const { knows, onPick: isPickable } = this.options;
+    const viewOptions = { onPick: isPickable && onPick, knows, choice: this.choice, stackWidth };
     return {
       strips: new FlowStrips(this.strips, this.player.legend, run, this.runs, this.until),
       track: new StepTrack(this.player.track, this.steps, run.end, index => this.goToStep(index)),
@@ -289,16 +323,23 @@ export class FirstScreen {
     strips.show(t);
     track.show(step, t);
     view?.show(frame, t);
+    if (this.selection) this.select(this.selection);
     this.tour.update();
+    this.counter.classList.toggle("is-current", Math.abs(frame.t - t) < TIME_TOLERANCE);
     if (frame === this.drawn.frame) return;
     this.drawn.frame = frame;
     root.classList.toggle("at-result", !this.hidesFuture && step === this.steps.length - 1);
     this.showCounter();
-    const { kind, lines, answer, t: begin } = this.steps[step];
-    const time = kind === "start" || kind === "result" ? "" : `${formatDuration(begin)}: `;
-    showSentence(this.sentence, time + asSentences(run, lines), asSentences(run, [frame.text]), answer);
+    this.showHeadline();
     if (!view) drawQueueStrips(this.stage, run, this.until);
     this.drawnSize = this.size;
+  }
+
+  /** @private After a change, the last step has the verdict. */
+  showHeadline() {
+    const { root, run, step, frame } = this;
+    const verdict = root.matches(".at-result") ? verdictOf(run) : null;
+    showSentence(this.sentence, this.announced ?? verdict ?? this.sentenceOf(step, frame), root.matches(".is-narrow"));
   }
 
   /** @private The counts belong to the time of the frame, which can differ from the playhead. */

@@ -13,8 +13,11 @@ export class Player {
     addButton(controls, "❮", "previous-step", () => screen.goToStep(screen.step - 1), "Previous step");
     this.playButton = addButton(controls, "Play", "play", () => screen.togglePlay());
     addButton(controls, "❯", "next-step", () => screen.goToStep(screen.step + 1), "Next step");
-    const speed = make(make(controls, "label", "player-speed", "Speed"), "select");
-    speed.title = "Auto shows each step for 5 s. 1× is real time.";
+    const label = make(controls, "label", "player-speed");
+    make(label, "span", "", "Speed");
+    const speed = make(label, "select");
+    speed.setAttribute("aria-label", "Speed");
+    speed.title = "Auto shows each step for at least 5 s. 1× is real time.";
     for (const [value, text] of SPEEDS) make(speed, "option", "", text).value = String(value);
     speed.onchange = () => {
       screen.playback.speed = Number(speed.value);

@@ -20,16 +20,35 @@ function addAnswer(root, answer) {
   });
 }
 
-/** @param {HTMLElement} root @param {string} events @param {string} state @param {string} answer of a lesson */
-export function showSentence(root, events, state, answer = "") {
+/**
+ * On a phone, a long sentence would push the diagram out of the window.
+ * @param {HTMLElement} root @param {HTMLElement} text
+ */
+function fold(root, text) {
+  text.classList.add("is-folded");
+  if (text.scrollHeight <= text.clientHeight + 1) {
+    text.classList.remove("is-folded");
+    return;
+  }
+  const button = addButton(root, "Read more", "whole-sentence", () => {
+    text.classList.remove("is-folded");
+    text.tabIndex = -1;
+    text.focus({ preventScroll: true });
+    button.remove();
+  });
+}
+
+/** @param {HTMLElement} root @param {Headline} headline @param {boolean} isNarrow */
+export function showSentence(root, headline, isNarrow) {
   root.textContent = "";
   const text = make(root, "div");
-  make(make(text, "p"), "b", "", events);
-  make(text, "p", "", state);
-  if (answer) addAnswer(make(text, "p", "lesson-answer"), answer);
+  make(make(text, "p"), "b", headline.tone, headline.text);
+  make(text, "p", "", headline.detail);
+  if (headline.answer) addAnswer(make(text, "p", "lesson-answer"), headline.answer);
   const height = parseFloat(getComputedStyle(root).minHeight);
   for (const size of FONT_SIZES) {
     text.style.fontSize = `${size}em`;
-    if (text.offsetHeight <= height) break;
+    if (text.offsetHeight <= height) return;
   }
+  if (isNarrow) fold(root, text);
 }

@@ -51,11 +51,13 @@ function wrappedLines(node) {
     range.setEnd(node, offset);
     const box = range.getBoundingClientRect();
     const line = lines[lines.length - 1];
-    if (character === " " && !box.width) continue;
+    // SVG drops a space at either end of a text, so the other characters must not be stretched over it.
+    const isSpace = character === " ";
+    if (isSpace && !box.width) continue;
     if (line && box.top < line.first.top + box.height / 2) {
       line.text += character;
-      line.right = Math.max(line.right, box.right);
-    } else {
+      if (!isSpace) line.right = Math.max(line.right, box.right);
+    } else if (!isSpace) {
       lines.push({ text: character, first: box, right: box.right });
     }
   }
