@@ -26,6 +26,7 @@ Facts = Iterator[tuple[str, bool]]
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FLAGSHIP = ROOT / "scenarios/durability/acks-and-a-leader-crash.yaml"
 QUEUES = ROOT / "scenarios/queues/a-worker-dies.yaml"
+FLAPPING = ROOT / "scenarios/museum/C06-isr-flapping.yaml"
 WIDTH, HEIGHT = 1366, 768
 PHONE_WIDTH = 390
 STEPS = "#screen .step-buttons button"
@@ -210,6 +211,11 @@ def quiz(browser: Browser, page: pathlib.Path) -> Facts:
     yield "the next step has its sentence", count(browser, ".screen-sentence") == 1
 
 
+def skipped_quiz(browser: Browser, page: pathlib.Path) -> Facts:
+    browser.open(page)
+    yield "the question's variant stays", browser.text("[data-do=variant][aria-pressed=true]") == "five-seconds"
+
+
 def download(browser: Browser, folder: pathlib.Path, extension: str) -> bytes:
     with tempfile.TemporaryDirectory(dir=folder) as target:
         browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": target})
@@ -317,6 +323,7 @@ def main(program: str) -> int:
         flagship = write_report(program, FLAGSHIP, folder / "flagship.html")
         cases = [(check, flagship) for check in (steps, playback, details, phone, quiz, slides, slow_motion, limits)]
         cases += [(queues, write_report(program, QUEUES, folder / "queues.html"))]
+        cases += [(skipped_quiz, write_report(program, FLAPPING, folder / "flapping.html"))]
         cases += [(earlier_release, page) for page in released_reports(program, folder)]
         browser.size(WIDTH, HEIGHT)
         for check, page in cases:

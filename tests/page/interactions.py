@@ -120,8 +120,8 @@ def check_quiz(browser: Browser, page: pathlib.Path) -> list[str]:
     browser.run("[...document.querySelectorAll('.offer')]"
                 ".find(offer => offer.textContent.startsWith('none of')).click()")
     answer = browser.text("#bet")
-    expected = r"Incorrect.*last 2 s.*3993.*Only the leader.*acks=all"
-    if not re.search(expected, answer) or len(browser.run(VISIBLE_RESULTS)) < 5:
+    expected = r"Incorrect.*last 2 s.*Only the leader.*acks=all"
+    if not re.search(expected, answer) or "lost(" in answer or len(browser.run(VISIBLE_RESULTS)) < 5:
         errors.append(f"the answer is {answer!r}, and the visible sections are {browser.run(VISIBLE_RESULTS)}")
     return errors
 

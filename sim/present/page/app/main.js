@@ -107,10 +107,7 @@ const quiz = new Quiz(screen.prompt, {
     if (run !== screen.run) select(runs.indexOf(run));
     screen.hideFuture(t);
   },
-  reveal: run => {
-    select(run ? runs.indexOf(run) : firstRunIndex(runs));
-    if (!run) screen.player.playButton.focus();  // the focused button was removed
-  },
+  reveal: () => select(chosen),
   close: () => {
     quiz.end();
     screen.player.playButton.focus();

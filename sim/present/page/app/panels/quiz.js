@@ -1,12 +1,12 @@
 // Shows the scenario's `ask` questions, and hides the results and events until the user answers or skips.
 import { make } from "../common/dom.js";
 
-/** @typedef {{asked: QuizQuestion, run: Run, correct: number, figures: string[]}} QuizItem `run` is shown with the question. */
+/** @typedef {{asked: QuizQuestion, run: Run, correct: number}} QuizItem `run` is shown with the question. */
 /**
  * @typedef {object} Callbacks
  * @property {(run: Run, t: number) => void} preview Shows a run up to a time, while the results are hidden.
- * @property {() => void} close The user has read the answer.
- * @property {(run: Run | null) => void} reveal Shows the results. `run` is null if the user skipped the question.
+ * @property {() => void} close The user has read the answer, or has skipped the question.
+ * @property {() => void} reveal Shows the results of the run that the question has shown.
  */
 
 /**
@@ -21,9 +21,7 @@ function quizItems(runs) {
     });
     if (!relevant.length) return [];
     const [{ run, variant: asked }] = relevant, correct = asked.answers.map((_, i) => i).filter(i => relevant.every(entry => entry.variant.answers[i].holds));
-    if (correct.length !== 1) return [];
-    const prefix = (/** @type {Run} */ entry) => relevant.length > 1 ? `${entry.label}: ` : "";
-    return [{ asked, run, correct: correct[0], figures: relevant.flatMap(entry => entry.variant.answers[correct[0]].figures.map(([line, value]) => `${prefix(entry.run)}${line}: ${value}`)) }];
+    return correct.length === 1 ? [{ asked, run, correct: correct[0] }] : [];
   });
 }
 
@@ -89,21 +87,21 @@ export class Quiz {
   skip() {
     if (!this.isWaiting) return;
     this.end();
-    this.callbacks.reveal(null);
+    this.callbacks.reveal();
+    this.callbacks.close();
   }
 
   /** @param {QuizItem} bet @param {number} chosen */
-  showAnswer({ asked, run, correct, figures }, chosen) {
+  showAnswer({ asked, correct }, chosen) {
     const isCorrect = chosen === correct;
     this.reveal();
-    this.callbacks.reveal(run);
+    this.callbacks.reveal();
     this.root.hidden = false;
     this.root.textContent = "";
     const line = make(this.root, "p", "outcome");
     line.tabIndex = -1;
     make(line, "b", isCorrect ? "well" : "bad", isCorrect ? "Correct: " : "Incorrect. The answer is: ");
     line.append(asked.answers[correct].text);
-    make(this.root, "p", "code", figures.join("; "));
     if (asked.overlooked) make(this.root, "p", "", asked.overlooked);
     if (asked.next) make(make(this.root, "p", "", "Next: "), "b", "", asked.next);
     if (asked.next_answer) {
