@@ -39,6 +39,12 @@ FACTS = [
     ("overloaded", "", 0, ["40 records/s", "60/s"], []),
     ("hot-key", "keyed", 0, ["40%", "400 records/s", "t-1 alone"], []),
     ("C04-controlled-shutdown", "uncontrolled", 0, ["controlled.shutdown.enable=false"], []),
+    # No value is printed as the file or an expectation writes it.
+    ("R15-rack-loss", "rack-aware", 0, ["racks.a=1,2,3"], []),
+    ("R15-rack-loss", "no-racks", 0, ["without racks"], ["not set"]),
+    ("F04-slower-than-max-poll-interval", "smaller-polls", 0, ["max.poll.records=400"], ["=="]),
+    ("record-headers", "", -1, ["orders-0, 20, 3, Listener"], [r"\["]),
+    ("what-lies-on-disk", "", -1, [r"\(5040, 1047816\), \(6048"], [r"\["]),
     # A state has the present tense, and no times of a single record.
     ("slow", "", 1, ["Since 5 s", "20 records/s", "60/s"], ["From ", " was "]),
     ("slow", "", 0, [], ["can process"]),

@@ -117,7 +117,7 @@ std::string variant_settings(const Scenario& scenario) {
   const auto mentions = [&settings](const std::string& text) {
     return (" " + settings).find(" " + text) != std::string::npos;
   };
-  bool needs_file = mentions("not set");
+  bool needs_file = mentions("without ");
   for (const Entry& entry : scenario.timeline)
     needs_file = needs_file || (!entry.id.empty() && mentions(entry.id + "."));
   return needs_file ? "" : settings;

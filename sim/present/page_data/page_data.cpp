@@ -8,6 +8,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/files/flow_json.hpp"
+#include "sim/present/page_data/diagram/asked_metrics.hpp"
 #include "sim/present/page_data/diagram/diagram_json.hpp"
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/recorder/labels.hpp"
@@ -194,7 +195,7 @@ void write_run(JsonWriter& json, const Result& result) {
       json.record({{"text", expectation.text}, {"holds", JsonText{"null"}}, {"value", expectation.value}});
   json.end_array();
   json.key("shown").begin_array();
-  for (const ShownValue& shown : result.shown) json.row({shown.label, shown.value});
+  for (const ShownValue& shown : result.shown) json.row({shown.label, shown_text(shown)});
   json.end_array();
   write_page_measurements(json, result);
   if (!result.asked.empty()) write_asked(json, result);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "sim/common/text/number_format.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
@@ -21,13 +22,14 @@ namespace {
 constexpr std::size_t kMaxDifferences = 5;
 constexpr std::size_t kMaxValueLength = 40;  // a longer value is too long for a label
 
-// Returns a text such as "1" or "orders and invoices", or nullopt for a map or a value that is too long.
+// Returns a text such as "1", "orders and invoices" or "1,2,3", or nullopt for a map or a value that is too long.
 std::optional<std::string> node_text(const Node& node) {
   std::string text = node.text;
   if (node.is_list()) {
     for (const Node& item : node.items) {
       if (!item.is_text()) return std::nullopt;
-      text += (text.empty() ? "" : &item == &node.items.back() ? " and " : " ") + item.text;
+      const bool has_words = item.text.find(' ') != std::string::npos;
+      text += (text.empty() ? "" : node.items.size() == 2 ? " and " : has_words ? ", " : ",") + item.text;
     }
     if (text.empty()) text = "none";
   }
@@ -153,6 +155,10 @@ std::string short_path(const std::string& path) {
     if (const std::string_view key = option.key();
         key.size() > longest.size() && path.ends_with("." + std::string{key}))
       longest = key;
+  // The user chooses the keys of these maps, so such a key means nothing alone.
+  for (const char* map : {"racks.", "partition.", "fail.offsets."})
+    if (const std::size_t at = ("." + path).rfind("." + std::string{map}); longest.empty() && at != std::string::npos)
+      if (path.find("config.") == std::string::npos) return path.substr(at);
   return longest.empty() ? path.substr(path.rfind('.') + 1) : std::string{longest};
 }
 
@@ -196,19 +202,25 @@ class DifferenceTable {
   std::string text(std::size_t column) const {
     const std::size_t baseline = baseline_column();
     std::string text;
+    std::vector<std::string> absent;
     for (const Row& row : rows_) {
       const std::optional<std::string>& value = row.values[column];
       if (baseline != kNone && column != baseline && value == row.values[baseline]) continue;
       if (!brief_ && value.value_or("null") == "null") continue;  // a client lists only the keys that it has
-      text += (text.empty() ? "" : ", ") + row.name + (value ? "=" + display_value(row.name, *value) : " not set");
+      if (!value)
+        absent.push_back(row.name);
+      else if (!value->empty())
+        text += (text.empty() ? "" : ", ") + row.name + "=" + display_value(row.name, *value);
     }
-    return text;
+    // An absent key is worth a mention only if nothing else tells the column from the others.
+    if (absent.empty() || (!text.empty() && (baseline == kNone || baseline == column))) return text;
+    return text + (text.empty() ? "" : ", ") + "without " + joined(absent);
   }
 
  private:
   struct Row {
     std::string name;
-    std::vector<std::optional<std::string>> values;
+    std::vector<std::optional<std::string>> values;  // absent if the key is not set, and empty if it is too long
   };
   static constexpr std::size_t kNone = SIZE_MAX;
 
@@ -253,7 +265,7 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
       if (node == nullptr) node = at_path(tree, group_level_path(path));
       if (node == nullptr) node = under_alias(owning_node(tree, path), path);
       if (node != nullptr)
-        values.push_back(node_text(*node));
+        values.emplace_back(node_text(*node).value_or(""));
       else if (is_excluded_by_protocol(tree, path) || is_foreign_setting(owning_node(tree, path), path) ||
                (scenarios[i].cluster.zookeeper > 0 && (path == "cluster.controllers" || path == "cluster.combined")))
         values.emplace_back();

@@ -32,6 +32,17 @@ bool concerns_figure(const FigureRow& asked, const FigureRow& problem) {
   return asked.why == problem.why;
 }
 
+// The rows of a table are in parentheses, unless there is only one.
+std::string items_text(const Value& value) {
+  if (value.kind != Value::Kind::list && value.kind != Value::Kind::set) return to_text(value);
+  std::string text;
+  for (const Value& item : value.items) {
+    const bool is_row = !item.items.empty() && value.items.size() > 1;
+    text += (&item == value.items.data() ? "" : ", ") + (is_row ? "(" + items_text(item) + ")" : items_text(item));
+  }
+  return value.items.empty() ? "none" : text;
+}
+
 // A fraction of 100 or more is rounded, as in the summary. A unit that ends the label is not repeated.
 MessageArgument figure_value(const std::string& label, const Value& value, Dimension dimension, std::string text) {
   if (value.kind == Value::Kind::duration) return {"value", Duration{value.number}};
@@ -45,6 +56,11 @@ MessageArgument figure_value(const std::string& label, const Value& value, Dimen
 }
 
 }  // namespace
+
+std::string shown_text(const ShownValue& shown) {
+  return shown.value.starts_with('[') && shown.value == to_text(shown.measured) ? items_text(shown.measured)
+                                                                                : shown.value;
+}
 
 AskedMetrics::AskedMetrics(const Result& result) : result_{result} {
   for (const ShownValue& shown : result.shown) add_asked_figures(shown.expression, asked_);
@@ -69,7 +85,7 @@ std::vector<Message> AskedMetrics::figures(const Problem* stated) const {
     if (is_stated || shown.label.empty() || shown.value.empty()) continue;
     figures.push_back(
         {"diagram.figure",
-         {{"label", shown.label}, figure_value(shown.label, shown.measured, shown.dimension, shown.value)}});
+         {{"label", shown.label}, figure_value(shown.label, shown.measured, shown.dimension, shown_text(shown))}});
   }
   if (!result_.shown.empty() || result_.asked.empty()) return figures;
   for (const FigureValue& value : figure_values(result_)) {

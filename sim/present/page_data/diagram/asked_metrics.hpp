@@ -1,6 +1,7 @@
 // Determines what a scenario asks about, from the metrics in its `show` and `ask`.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "sim/common/text/message.hpp"
@@ -9,9 +10,13 @@
 namespace kafkasim::sim {
 struct Problem;
 struct Result;
+struct ShownValue;
 }  // namespace kafkasim::sim
 
 namespace kafkasim::sim::page {
+
+/// The value of a line of `show` as the report prints it. A list has no brackets.
+std::string shown_text(const ShownValue& shown);
 
 class AskedMetrics {
  public:

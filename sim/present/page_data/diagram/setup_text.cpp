@@ -19,6 +19,15 @@ std::string listed_traits(const std::vector<Trait>& traits, const std::string& n
   std::string text;
   for (const Trait& trait : traits)
     if (trait.of == name) text += (text.empty() ? "" : ", ") + trait.text;
+  // A condition of the timeline means nothing without the file.
+  for (const char* comparison : {" == ", " != ", " < ", " <= ", " > ", " >= "})
+    for (std::size_t at = text.find(comparison); at != std::string::npos; at = text.find(comparison)) {
+      const std::size_t before = text.rfind(", ", text.rfind('=', at)), after = text.find(", ", at);
+      if (before == std::string::npos)
+        text.erase(0, after == std::string::npos ? after : after + 2);
+      else
+        text.erase(before, after - before);
+    }
   if (text.size() <= characters) return text;
   const std::size_t end = text.rfind(", ", characters);
   return end == std::string::npos ? "" : text.substr(0, end) + ", ...";
