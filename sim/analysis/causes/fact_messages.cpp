@@ -270,6 +270,7 @@ FindingStep FactIndex::state_step(const Wait& wait) const {
                    {"group", wait.group < 0 ? "" : group_spec(wait.group).name},
                    {"error", wait.error == ErrorCode::NONE ? "" : kafkasim::name(wait.error)}}};
   set_values(message, wait.limit, wait.observed);
+  if (wait.kind == WaitKind::processing && wait.observed > 0) message.set({"poll_time", Duration{wait.observed}});
   if (wait.kind == WaitKind::restoring) message.set({"offset", wait.limit});
   if (wait.kind == WaitKind::fetch_min_bytes) {
     const GroupSpec& group = group_spec(host_fact(wait.host).spec);

@@ -245,6 +245,7 @@ bool was_overloaded(In in) {
 bool was_busy(In in) {
   for (const Wait& wait : in.run.facts.waits.waits)
     if (wait.kind == WaitKind::processing && wait.host == process(in) &&
+        (in.clause.find("poll_time") == nullptr || wait.observed == number(in.clause, "poll_time")) &&
         (in.clause.find("each") == nullptr || wait.limit == number(in.clause, "each")))
       return in.clause.find("commits") == nullptr ||
              in.run.view.consumer_driver(wait.host)->member.commits_between_records();

@@ -92,7 +92,7 @@ bool states_min_isr(In in, std::int64_t minimum) {
 bool states_values(In in, std::int64_t limit, std::int64_t observed) {
   for (const char* argument : {"limit", "size", "time", "nonzero_time", "nonzero_limit"})
     if (!states(in, argument, limit)) return false;
-  for (const char* argument : {"observed", "observed_size", "observed_time"})
+  for (const char* argument : {"observed", "observed_size", "observed_time", "poll_time"})
     if (!states(in, argument, observed)) return false;
   return states(in, "bandwidth", limit / 8) && states_min_isr(in, limit);
 }

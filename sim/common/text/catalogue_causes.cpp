@@ -82,7 +82,9 @@ constexpr Template kCauseTemplates[] = {
      "{slowed}], "
      "and {member?got|each got} {least}[ to {most}][ from {partitions} partitions]"
      "[ (the hot partition {hot} got {share} % of all records)]"},
-    {"cause.busy", "{host} was processing earlier records[, at {each} each][ {slowed}][, {commits}]"},
+    {"cause.busy",
+     "{host} was processing earlier records[, at {each} each][ {slowed}][, with another {poll_time} for each poll()][, "
+     "{commits}]"},
 
     {"cause.transaction",
      "an open transaction of {host}[, which was {condition},] held back {partition}[ ({role})] from read_committed "

@@ -358,8 +358,8 @@ class CauseShares {
         return slow;
       Message sentence{"cause.busy", {{"host", index.name(share.state->host)}}};
       const bool has_slow_records = index.view.slow_records().consumers.contains(share.state->host);
-      if (share.state->limit > 0 && share.state->observed == 0 && !has_slow_records)
-        sentence.set({"each", Duration{share.state->limit}});
+      if (share.state->limit > 0 && !has_slow_records) sentence.set({"each", Duration{share.state->limit}});
+      if (share.state->observed > 0) sentence.set({"poll_time", Duration{share.state->observed}});
       if (index.view.consumer_driver(share.state->host)->member.commits_between_records())
         sentence.set({"commits", Message{"cause.commits-each"}});
       if (share.has_fault) sentence.set({"slowed", Message{"cause.slowed"}});
