@@ -27,8 +27,7 @@ variants:
     timeline: [{ at: 5s, degrade: leader of parcels-0, latency: 200ms, for: 8s }]
   evening-peak: { producers.scanner.rate: 100/s }
 expect:
-  - The events of a parcel arrive in order: out_of_order(tracking, key) == 0
-  - The events of a parcel are applied in order: processed_out_of_order(tracking) == 0
+  - The events of a parcel are applied in order: out_of_key_order(tracking) == 0
   - Fewer than 200 events wait at any time: max(backlog(tracking)) < 200
 exercise:
   chapter: Delivery semantics

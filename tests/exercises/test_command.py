@@ -69,7 +69,7 @@ def test_changes_add_up_and_the_next_exercise_follows(student):
 
 def test_a_failure_has_a_command_that_replays_it_and_no_fix(student):
     output = student.exercise(1, "acks=all").stdout
-    value = re.search(r"the value is (\d+)", output)[1]
+    value = re.search(r"then lost \(producer checkout\): (\d+)", output)[1]
     assert "min.insync.replicas=2" not in output.replace(" ", "")
     student.exercise(1, "min.insync.replicas=2")  # a later attempt does not change the replay
     replay = student.run(*shlex.split(re.search(r"^  kafkasim (.*--replay.*)", output, re.MULTILINE)[1]))

@@ -26,10 +26,14 @@ LIMITS = [
 ]
 
 CAUSES = [
-    ("2 partition=first workers.order=partition", ["worker thread", "33.3 records/s"]),
+    ("1 acks=all", ["only in-sync replica"]),
+    ("2 partition=first workers.order=partition", ["parcels-0", "33.3 records/s"]),
+    ("3 commit=auto", ["2.5 s", "5 s", "auto.commit.interval.ms"]),
+    ("6 max.poll.records=1", ["200 ms", "500 ms"]),
     ("5 partition=spread-busiest-key", ["key k0"]),
     ("8 replica.lag.time.max.ms=1000", ["replica.lag.time.max.ms"]),
     ("9 orders.min.insync.replicas=2 orders.unclean.leader.election.enable=true", ["unclean"]),
+    ("11 --check", ["offset 20"]),
     ("11 then=dead-letter retries=15 backoff=1s", ["max.poll.interval.ms"]),
 ]
 
@@ -60,6 +64,8 @@ def test_the_start_fails_and_the_tempting_answer_does_another_harm(student, file
     assert "5 of 5 seeds" in start.stdout
     assert "Cause: " in start.stdout
     assert failed_goals(tempting.stdout) - failed_goals(start.stdout)
+    for failure in re.findall(r"fails goal.*?kafkasim exercise", start.stdout + tempting.stdout, re.DOTALL):
+        assert not re.search(r"==|\w\(\w|The measured value", failure)
 
 
 @each_exercise
@@ -89,6 +95,7 @@ def test_a_cause_has_the_deciding_fact(student, attempt, facts):
     for fact in facts:
         assert re.search(f"Cause: (?:(?!kafkasim exercise).)*{fact}", causes), fact
     assert "linger.ms" not in causes
+    assert "one-way latency" not in causes
 
 
 @pytest.mark.parametrize(("name", "changes", "passes"), LIMITS)

@@ -1,5 +1,5 @@
 # Reads an exercise, and judges a student's settings under each of its faults.
 kafkasim_module(exercise
   DEPENDS why
-  SOURCES attempt.cpp exercise.cpp exercise_json.cpp exercise_judge.cpp failure_cause.cpp setting_notes.cpp
-    value_spelling.cpp)
+  SOURCES attempt.cpp exercise.cpp exercise_json.cpp exercise_judge.cpp failure_cause.cpp measured_text.cpp
+    setting_notes.cpp value_spelling.cpp)

@@ -15,6 +15,8 @@ void write_exercise_setting(JsonWriter& json, const ExerciseSetting& setting, co
                {"value", value},
                {"start", setting.start},
                {"choices", choices},
+               {"low", setting.low},
+               {"high", setting.high},
                {"offered", offered_values(setting)},
                {"definition", setting.definition},
                {"step", setting.step},

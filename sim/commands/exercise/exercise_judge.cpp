@@ -8,6 +8,7 @@
 
 #include "sim/commands/exercise/attempt.hpp"
 #include "sim/commands/exercise/failure_cause.hpp"
+#include "sim/commands/exercise/measured_text.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/record/result/warnings/entry_report.hpp"
@@ -17,7 +18,7 @@ namespace {
 
 struct FailedCondition {
   std::size_t goal = 0;
-  std::string measured, cause;
+  std::string condition, measured, cause;
 };
 
 struct FaultRun {
@@ -65,10 +66,10 @@ FaultRun run_fault(const Exercise& exercise, const Scenario& variant, std::uint6
       return written.place.line == check.line && written.text == check.text;
     });
     const bool is_goal = line != variant.expect.end();  // or else it belongs to the timeline
-    run.failures.push_back(
-        {is_goal ? exercise.goal_of(*line) : exercise.goals.size(),
-         "With seed " + std::to_string(seed) + ", " + check.text + " is false: the value is " + check.value + ".",
-         explains && is_goal ? failure_cause(*result, i) : ""});
+    run.failures.push_back({is_goal ? exercise.goal_of(*line) : exercise.goals.size(), check.text,
+                            (is_goal ? "" : "The check in line " + std::to_string(check.line) + " fails. ") +
+                                measured_text(*result, check),
+                            explains && is_goal ? failure_cause(variant, *result, i) : ""});
   }
   return run;
 }
@@ -266,7 +267,9 @@ std::vector<ShownWarning> try_exercise(const Exercise& exercise, const JudgeHost
       problems[fault] = effects.cells[fault].measured;
       if (problems[fault].empty()) remove_warnings_of_prevented_entries(*variants[fault], seeds);
       for (const FaultRun& run : seeds)
-        if (problems[fault].empty() && !run.failures.empty()) problems[fault] = run.failures.front().measured;
+        if (problems[fault].empty() && !run.failures.empty())
+          problems[fault] = "With seed " + std::to_string(&run - seeds.data() + 1) + ", " +
+                            run.failures.front().condition + " is false. " + run.failures.front().measured;
     }
     for (const ShownWarning& warning : warnings_of(variants, runs))
       if (std::none_of(warnings.begin(), warnings.end(), [&](const auto& known) { return known.text == warning.text; }))

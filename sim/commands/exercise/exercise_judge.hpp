@@ -21,8 +21,8 @@ struct GoalCell {
   std::size_t failed_seeds = 0;
   // Of the first seed that fails:
   std::uint64_t seed = 0;
-  std::string measured{};  // such as "With seed 1, lost(checkout) == 0 is false: the value is 280."
-  std::string cause{};     // empty if the run has no finding for the condition
+  std::string measured{};  // such as "Acknowledged, then lost (producer checkout): 280."
+  std::string cause{};     // empty if the run proves none
 };
 
 struct GoalRow {

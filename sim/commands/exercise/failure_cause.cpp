@@ -2,10 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/commands/exercise/measured_text.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/result/reasons.hpp"
-#include "sim/scenario/expression/expression.hpp"
+#include "sim/record/result/table/measurements.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -17,44 +18,79 @@ constexpr std::pair<std::string_view, ClauseType> kCountedEvents[] = {
     {"dead_lettered", ClauseType::dead_letters},
 };
 
-bool names_subject(const Message& message, const Expression& metric) {
-  if (metric.arguments.empty() || metric.arguments.front().words.empty()) return true;
+bool names_subject(const Message& message, const std::string& subject) {
+  if (subject.empty()) return true;
   for (const char* key : {"group", "partition", "partitions"})
     if (const MessageArgument* argument = message.find(key))
-      return std::count(argument->names.begin(), argument->names.end(), metric.arguments.front().words.front()) > 0;
+      return std::count(argument->names.begin(), argument->names.end(), subject) > 0;
   return false;
 }
 
-const StoryLine* first_counted_event(const Result& result, const std::string& condition) {
-  ParseError error;
-  const std::optional<Line> parsed = parse_line(condition, error);
-  if (!parsed) return nullptr;
-  const Expression* first = &parsed->comparison.left;
-  while (first->kind != Expression::Kind::name && !first->children.empty()) first = &first->children.front();
-  const Expression& metric = *first;
+const StoryLine* first_counted_event(const Result& result, const Expression& metric) {
   for (const StoryLine& line : result.story)
     for (const auto& [name, type] : kCountedEvents)
-      if (metric.text == name && line.type() == type && names_subject(line.events.front().message, metric))
+      if (metric.text == name && line.type() == type &&
+          names_subject(line.events.front().message, metric_subject(metric)))
         return &line;
   return nullptr;
 }
 
+std::string symptom_cause(const Result& result, const Symptom& symptom) {
+  if (symptom.unrelated || symptom.expects_more) return "";
+  if (const Selection selection = select(result, symptom); selection.finding != nullptr) {
+    // The short causes of a loss can omit why the leader acknowledged the records.
+    const Finding& finding = *selection.finding;
+    const std::string cause =
+        reason_sentences(finding.kind == SymptomKind::lost ? finding_reasons(finding) : short_causes(finding));
+    if (cause.empty() || selection.share == 0 || selection.share >= selection.total_affected) return cause;
+    return cause + (2 * selection.share > selection.total_affected ? " This explains most of them."
+                                                                   : " This explains some of them.");
+  }
+  for (const Problem& problem : result.problems)
+    if (problem.kind == symptom.kind && problem.client == symptom.client && !problem.short_parts.empty())
+      return reason_sentences(problem.short_parts.front().reasons);
+  return "";
+}
+
+// The peak of the lag does not explain the age of an uncommitted record. The record waits to be processed, and then
+// for its commit.
+std::string time_lag_cause(const Scenario& scenario, const Result& result, const std::string& group, Duration limit) {
+  for (const Problem& problem : result.problems)
+    if (problem.client == group && is_time(problem.kind) && !problem.is_sum && Duration{problem.total} >= limit)
+      return symptom_cause(result, problem_symptom(result, problem));
+  const Symptom lag{.kind = SymptomKind::lag, .client = group};
+  if (const Finding* finding = select(result, lag).finding) {
+    const Cause cause = finding->explanation.cause;
+    const bool is_left = finding->scope == Finding::Scope::end_of_run && cause != Cause::not_yet_committed;
+    if (is_left || cause == Cause::ended_by_a_record) return symptom_cause(result, lag);
+  }
+  std::optional<Duration> processed;
+  for (const FigureValue& value : figure_values(result))
+    if (value.client == group && value.figure == Figure::max_time_to_processed) processed = Duration{value.amount};
+  if (!processed || *processed >= limit || result.has_fault || !result.pending.empty()) return "";
+  for (const GroupSpec& spec : scenario.consumers)
+    if (spec.name == group && spec.prototype.commit == CommitMode::automatic)
+      return "Group " + group + " processed each record within " + short_duration(*processed) +
+             ", but it commits only every " + short_duration(spec.prototype.config.auto_commit_interval) +
+             " (auto.commit.interval.ms).";
+  return "";
+}
+
 }  // namespace
 
-std::string failure_cause(const Result& result, std::size_t expectation) {
-  if (const StoryLine* line = first_counted_event(result, result.expectations[expectation].text))
+std::string failure_cause(const Scenario& scenario, const Result& result, std::size_t expectation) {
+  const Symptom symptom = expectation_symptom(result, expectation);
+  ParseError error;
+  const std::optional<Line> parsed = parse_line(result.expectations[expectation].text, error);
+  if (!parsed) return symptom_cause(result, symptom);
+  const Expression& metric = first_metric(parsed->comparison.left);
+  if (const StoryLine* line = first_counted_event(result, metric))
     return "At " + short_duration(line->at - kStart) + ", " + line->message().text() + "." +
            (line->reason() ? " " + reason_sentences({line->reason()}) : "");
-  const Symptom symptom = expectation_symptom(result, expectation);
-  if (symptom.unrelated || symptom.expects_more) return "";
-  if (const Finding* finding = select(result, symptom).finding)
-    // The brief reason of a loss can omit the election that has caused it.
-    return reason_sentences(finding->kind == SymptomKind::lost ? finding_reasons(*finding)
-                                                               : std::vector{brief_reason(finding->explanation)});
-  for (const Problem& problem : result.problems)
-    if (problem.kind == symptom.kind && problem.client == symptom.client && !problem.parts.empty())
-      return reason_sentences(problem.parts.front().reasons);
-  return "";
+  if (metric.text != "time_lag") return symptom_cause(result, symptom);
+  const Value& limit = parsed->comparison.right.value;
+  if (symptom.expects_more || limit.kind != Value::Kind::duration) return "";
+  return time_lag_cause(scenario, result, metric_subject(metric), Duration{limit.number});
 }
 
 }  // namespace kafkasim::sim

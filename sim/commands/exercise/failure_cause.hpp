@@ -5,10 +5,11 @@
 #include <string>
 
 #include "sim/record/result/result.hpp"
+#include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 
-/// The main reason of the finding that `why` would explain. It is empty if the run has no evidence for one.
-std::string failure_cause(const Result& result, std::size_t expectation);
+/// The cause that the summary gives for the measured problem. It is empty if the run proves none.
+std::string failure_cause(const Scenario& scenario, const Result& result, std::size_t expectation);
 
 }  // namespace kafkasim::sim

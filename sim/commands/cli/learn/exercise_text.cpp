@@ -112,9 +112,9 @@ std::string ExerciseText::failures(const Attempt& attempt, const ExerciseVerdict
           text_.paragraph(exercise_.faults[fault].name + " fails goal " + std::to_string(goal + 1) + " with " +
                               std::to_string(cell.failed_seeds) + " of " + std::to_string(kExerciseSeeds) + " seeds.",
                           0, Colour::red);
+      text += text_.paragraph("Goal: " + verdict.goals[goal].label + ".", 2);
       const bool is_new = !cell.cause.empty() && cell.cause != std::exchange(cause, cell.cause);
       text += text_.paragraph(cell.measured, 2) + (is_new ? text_.paragraph("Cause: " + cause, 2) : "");
-      if (cell.cause.empty()) text += text_.paragraph("The goal is: " + verdict.goals[goal].label + ".", 2);
     }
     if (text.size() == length) continue;
     std::vector<std::string> words = changes_of(exercise_, attempt);
