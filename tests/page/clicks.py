@@ -123,6 +123,7 @@ def check_loss_and_fix(session: Session) -> None:
     for view in ("course", "exercises", "search", "lessons"):
         session.press(view, "#start")
         assert not browser.find("#screen").is_displayed()
+    browser.find("#lesson-filter").send_keys(LESSON)
     browser.run("document.querySelector(arguments[0]).click()", f"[data-file='{LESSON}.yaml']")
     assert wait(browser, "document.querySelectorAll('#dock [data-do=variant]').length === 3")
     session.press("free-play", "#start")

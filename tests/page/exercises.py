@@ -1,18 +1,21 @@
 #!/usr/bin/python3
 """Solves exercises in the playground with the mouse, and compares the verdicts with those of the program.
 
+It also checks the list of lessons.
+
 Usage: exercises.py PROGRAM server|wasm     exits with 77 (skipped) without that engine
 """
 from __future__ import annotations
 
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
 
 from browser import Browser
-from playgrounds import Keys, open_menu, playground, served, visit, wait
+from playgrounds import Keys, playground, served, visit, wait
 
 ROOT = "#exercises"
 READY = f"{ROOT} .screen [data-pick]"
@@ -25,65 +28,95 @@ def click(browser: Browser, selector: str) -> None:
     element.click()
 
 
-def close_menu(browser: Browser, status: str) -> None:
-    assert wait(browser, f"document.querySelector('.menu-status').textContent.includes({status!r})"), status
-    click(browser, ".fault-menu [data-do=close]")
-    assert wait(browser, "!document.querySelector('.fault-menu')")
+def choose(browser: Browser, name: str, value: str) -> None:
+    buttons = f"[...document.querySelectorAll(\"[data-setting='{name}'] .choices button\")]"
+    button = f"{buttons}.find(button => button.textContent === {value!r})"
+    browser.run(f"return {button}").click()
+    assert wait(browser, f"{button}.ariaPressed === 'true'")
 
 
-def type_value(browser: Browser, name: str, value: str, status: str) -> None:
-    click(browser, f"{ROOT} [data-do=setting][data-name='{name}']")
-    browser.run("document.activeElement.select()")
+def type_value(browser: Browser, name: str, value: str) -> None:
+    browser.run("arguments[0].focus(); arguments[0].select()", browser.find(f"[data-setting='{name}'] input"))
     browser.keys(value, Keys.ENTER)
-    close_menu(browser, status)
 
 
-def checked_grid(browser: Browser) -> list[str]:
+def checked_failures(browser: Browser) -> set[tuple[str, int]]:
+    """Presses Check, and returns each fault with the number of a goal that it fails."""
     click(browser, f"{ROOT} [data-do=check]")
-    assert wait(browser, "document.querySelector('.verdict-grid')")
-    rows = browser.run("return [...document.querySelector('.verdict-grid').rows].slice(1)"
-                       ".map(row => [...row.cells].map(cell => cell.textContent).join(' '))")
-    return [row.replace("\u2013", "-") for row in rows]
+    assert wait(browser, f"document.querySelector('{ROOT} h1:is(.is-harm, .is-fixed)')")
+    goals = browser.run("return [...document.querySelectorAll('.exercise-goals li')]"
+                        ".map(goal => [...goal.querySelectorAll('button')].map(button => button.textContent))")
+    return {(fault, number) for number, faults in enumerate(goals, 1) for fault in faults}
 
 
-def printed_grid(program: str, *words: str) -> list[str]:
+def printed_failures(program: str, *words: str) -> set[tuple[str, int]]:
     with tempfile.TemporaryDirectory() as home:
         output = subprocess.run([program, "exercise", *words], capture_output=True, text=True, check=False,
                                 env={**os.environ, "XDG_STATE_HOME": home}).stdout
-    return [" ".join(row.split()) for row in output.split(" Goal ")[1].split("\n\n")[0].splitlines()[1:]]
+    return {(fault, int(number)) for fault, number in re.findall(r"(\S+) fails goal (\d+)", output)}
+
+
+def word_count(browser: Browser) -> int:
+    """The words outside the diagram, the strips and the player."""
+    text = browser.run(f"return [...document.querySelectorAll('{ROOT} :is(.workspace-heading, .screen-prompt, .dock)')]"
+                       ".map(part => part.innerText).join(' ')")
+    return sum(bool(re.search("[a-zA-Z]", word)) for word in text.split())
 
 
 def check_first_exercise(browser: Browser, program: str, address: str) -> None:
     visit(browser, f"{address}#exercises", READY)
-    assert checked_grid(browser) == printed_grid(program, "1", "--check")
-    click(browser, ".verdict-grid tr:nth-of-type(3) button")
-    assert wait(browser, f"document.querySelector('{ROOT} .screen-title').textContent.includes('dies, seed 1')")
-    assert "280" in browser.text(f"{ROOT} .cause")
-    assert browser.text(f"{ROOT} [data-do=play]") == "Pause"
+    assert word_count(browser) <= 50
+    assert checked_failures(browser) == printed_failures(program, "1", "--check")
+    assert word_count(browser) <= 120
+    click(browser, ".exercise-goals button:nth-child(2)")
+    assert wait(browser, f"document.querySelector('{ROOT} [data-do=play]').textContent === 'Pause'")
+    assert "last-disk-dies" in browser.text(f"{ROOT} .screen-prompt")
+    assert re.search("then lost.*280", browser.text(".exercise-failure"))
+    browser.keys(" ")
+    assert browser.text(f"{ROOT} [data-do=play]") == "Play"
 
-    open_menu(browser, "checkout", ROOT)
-    assert not browser.run("return document.querySelector('.fault-menu [data-do=crash]')")
-    click(browser, "[data-setting=acks] button:last-child")
-    close_menu(browser, "acks is now all")
-    assert not browser.text(".verdict-grid")  # it described other settings
+    click(browser, f"{ROOT} [data-pick][data-name=checkout]")
+    assert browser.run("return document.activeElement.closest('.is-selected [data-setting=acks]')")
+    choose(browser, "acks", "all")
+    assert not browser.text(".exercise-failure")  # it described other settings
     visit(browser, f"{address}#exercises", READY)
-    assert checked_grid(browser) == printed_grid(program, "1", "acks=all")
-    type_value(browser, "min.insync.replicas", "4", "1 to 3")
-    type_value(browser, "min.insync.replicas", "2", "is now 2")
-    assert "FAIL" not in " ".join(checked_grid(browser))
-    assert browser.text(f"{ROOT} .interview")
+    assert checked_failures(browser) == printed_failures(program, "1", "acks=all")
+    type_value(browser, "linger.ms", "101")
+    assert wait(browser, "document.querySelector('.exercise-status').textContent.includes('0 to 100')")
+    type_value(browser, "linger.ms", "7")
+    choose(browser, "min.insync.replicas", "2")
+    assert not checked_failures(browser)
+    assert "linger.ms" in browser.text(".exercise-result")  # that change is needless
+    assert browser.text(f"{ROOT} .interview") and browser.text(f"{ROOT} [data-do=next]")
     visit(browser, f"{address}#exercises", READY)
-    assert browser.text(".exercise-chooser option:checked").startswith("2 ")
+    assert browser.text(f"{ROOT} h1").startswith("Parcels")
 
 
 def check_solution_on_a_phone(browser: Browser) -> None:
     browser.size(360, reduced_motion=True)
     click(browser, f"{ROOT} [data-do=hint]")
-    assert browser.run("return document.querySelectorAll('.exercise-help p').length") == 1
+    assert browser.run("return document.querySelectorAll('.exercise-hint').length") == 1
     click(browser, f"{ROOT} [data-do=solution]")
     click(browser, f"{ROOT} [data-do=use]")
-    assert "FAIL" not in " ".join(checked_grid(browser))
+    assert not checked_failures(browser)
     assert browser.run("return document.documentElement.scrollWidth <= innerWidth")
+
+
+def check_lesson_list(browser: Browser, address: str) -> None:
+    def listed() -> list[str]:
+        return browser.run("return [...document.querySelectorAll('.lesson-groups .question')].map(n => n.dataset.file)")
+
+    visit(browser, f"{address}#lessons", ".lesson-groups .question")
+    assert listed()[0] == "who-does-what.yaml"
+    click(browser, ".lesson-chapters [data-do=chapter]:nth-child(2)")
+    assert listed()[0] == "order-is-per-partition.yaml"
+    assert browser.run("return document.querySelectorAll('.lesson-groups h2').length") == 3
+    browser.find("#lesson-filter").send_keys("e")
+    assert len(listed()) <= 30
+    click(browser, "[data-do=all-lessons]")
+    assert len(listed()) > 200
+    browser.find("#lesson-filter").send_keys(Keys.BACKSPACE, "Rack aware")
+    assert "R15-rack-loss.yaml" in listed() and len(listed()) < 10
 
 
 def check_own_file(browser: Browser, program: str) -> None:
@@ -102,10 +135,11 @@ def main() -> None:
         browser.size(1366, 768, reduced_motion=True)
         check_first_exercise(browser, program, address)
         check_solution_on_a_phone(browser)
+        check_lesson_list(browser, address)
         if engine == "server":
             check_own_file(browser, program)
         assert not (messages := browser.console_messages()), messages
-    print("The exercises work in the playground.")
+    print("The exercises and the list of lessons work in the playground.")
 
 
 if __name__ == "__main__":

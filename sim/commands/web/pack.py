@@ -22,14 +22,16 @@ def compressed(file: pathlib.Path) -> str:
 
 def lessons(root: pathlib.Path) -> list[dict[str, str]]:
     """The lessons in the order of chapters.txt."""
-    found = []
+    found, level = [], "basic"
     for folder, topic, names in re.findall(
         r"^\[(\w+)\] (.+)\n([^[]*)", (root / "chapters.txt").read_text(), re.MULTILINE
     ):
-        for name in re.findall(r"^\S+$", names, re.MULTILINE):
+        for new_level, name in re.findall(r"^(?:level: (\w+)\n)?(\S+)$", names, re.MULTILINE):
+            level = new_level or level
             text = (root / folder / f"{name}.yaml").read_text()
             question = text.split("\n", 1)[0].lstrip("# ")
-            found.append({"topic": topic, "folder": folder, "file": f"{name}.yaml", "question": question, "text": text})
+            found.append({"topic": topic, "folder": folder, "level": level, "file": f"{name}.yaml",
+                          "question": question, "text": text})
     return found
 
 

@@ -19,6 +19,7 @@ namespace {
 void write_playground_lesson(JsonWriter& json, const Lesson& lesson) {
   json.record({{"topic", lesson.chapter},
                {"folder", lesson.file.folder},
+               {"level", kLevels[static_cast<std::size_t>(lesson.level)]},
                {"file", lesson.file.name + ".yaml"},
                {"question", lesson.question()},
                {"text", lesson.file.text}});

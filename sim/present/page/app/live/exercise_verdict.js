@@ -1,64 +1,91 @@
-// The verdict of an exercise: a grid of goals and faults, in which a failed cell is a button.
+// The goals of an exercise. After a check, each has its outcome, and a failed one has a button for each failed run.
 import { addButton, make } from "../common/dom.js";
 
 /** @param {Ticket} ticket */
-export function budgetLabel({ budget, cost, settings }) {
+function budgetLabel({ budget, cost, settings }) {
   const prices = settings.filter(({ price }) => price).map(({ name, price }) => `${price} for each of the ${name}`);
   return `The cost is at most ${budget}, at ${prices.join(" and ")}. Yours is ${cost}.`;
 }
 
-/** @param {HTMLElement} list @param {boolean} holds @param {string} label */
-function addGoal(list, holds, label) {
-  const item = make(list, "li");
-  make(item, "b", holds ? "holds" : "fails", holds ? "ok" : "FAIL");
-  item.append(` ${label}`);
+/**
+ * The goals with the budget. `holds` is absent without a verdict.
+ * @param {Ticket} ticket @param {ExerciseVerdict} [verdict]
+ * @returns {{label: string, holds?: boolean, cells?: GoalCell[]}[]}
+ */
+function goalsOf(ticket, verdict) {
+  const goals = verdict?.goals.map(goal => ({ ...goal, holds: goal.cells.every(cell => !cell.failed) }))
+    ?? ticket.goals;
+  if (ticket.budget === null) return goals;
+  return [...goals, { label: budgetLabel(ticket), holds: verdict && ticket.cost <= ticket.budget }];
+}
+
+/** @param {Ticket} ticket @param {ExerciseVerdict} verdict */
+export function verdictHeading(ticket, verdict) {
+  const goals = goalsOf(ticket, verdict);
+  const failed = goals.filter(goal => !goal.holds).length;
+  if (verdict.solved) return "Solved: all goals hold";
+  return `Not solved: ${failed} of ${goals.length} goal${goals.length === 1 ? "" : "s"} fail${failed === 1 ? "s" : ""}`;
 }
 
 /**
- * @param {HTMLElement} root @param {Ticket} ticket @param {ExerciseVerdict} verdict
- * @param {(fault: number, seed: number) => void} replay
- * @returns {HTMLButtonElement[]} the failed cells
+ * Selects the first failure, if there is one.
+ * @param {HTMLElement} root @param {Ticket} ticket @param {ExerciseVerdict | undefined} verdict
+ * @param {(fault: number, seed: number, plays: boolean) => void} replay
  */
-export function showVerdict(root, ticket, { solved, goals, needless, warnings }, replay) {
-  make(root, "h2", solved ? "holds" : "fails", solved ? "Solved" : "Not solved");
-  const table = make(root, "table", "verdict-grid");
-  const cause = make(root, "p", "cause");
-  const list = make(root, "ol");
-  const head = make(table, "tr");
-  make(head, "th", "", "Goal").scope = "col";
-  goals.forEach(({ label, cells }, i) => {
-    Object.assign(make(head, "th", "", String(i + 1)), { scope: "col", title: label });
-    addGoal(list, cells.every(cell => !cell.failed), label);
-  });
-  if (ticket.budget !== null) addGoal(list, ticket.cost <= ticket.budget, budgetLabel(ticket));
-  /** @type {HTMLButtonElement[]} */
-  const buttons = [];
-  ticket.faults.forEach(({ name }, fault) => {
-    const row = make(table, "tr");
-    make(row, "th", "", name).scope = "row";
-    goals.forEach(({ cells: { [fault]: cell } }, goal) => {
-      const node = make(row, "td", cell.checked ? "holds" : "", cell.failed ? "" : cell.checked ? "ok" : "–");
-      if (!cell.failed) return;
-      const failure = `${name} fails goal ${goal + 1} with ${cell.failed} of ${ticket.seeds} seeds`;
-      const reason = cell.cause ? `Cause: ${cell.cause}` : `The goal is: ${goals[goal].label}.`;
-      const button = addButton(node, "FAIL", "replay", () => {
-        for (const other of buttons) other.setAttribute("aria-pressed", String(other === button));
-        cause.textContent = `${failure}. ${cell.measured} ${reason}`;
-        replay(fault, cell.seed);
-      }, `${failure}. Replay that run.`);
-      buttons.push(button);
+export function showGoals(root, ticket, verdict, replay) {
+  root.textContent = "";
+  make(root, "h2", "", "Goals");
+  const list = make(root, "ol", "exercise-goals");
+  const failure = document.createElement("div");
+  failure.className = "exercise-failure";
+  /** @type {((plays: boolean) => void)[]} */
+  const selections = [];
+  for (const { label, holds, cells = [] } of goalsOf(ticket, verdict)) {
+    const item = make(list, "li");
+    if (holds !== undefined) {
+      const mark = make(item, "b", holds ? "is-fixed" : "is-harm", holds ? "✓ " : "✗ ");
+      mark.setAttribute("role", "img");
+      mark.setAttribute("aria-label", holds ? "Holds:" : "Fails:");
+    }
+    item.append(label);
+    if (cells.every(cell => !cell.failed)) continue;
+    const faults = make(item, "p", "choices");
+    cells.forEach(({ failed, seed, measured, cause }, fault) => {
+      if (!failed) return;
+      const { name } = ticket.faults[fault];
+      const select = (/** @type {boolean} */ plays) => {
+        for (const other of list.querySelectorAll("button")) {
+          other.setAttribute("aria-pressed", String(other === button));
+        }
+        item.appendChild(failure).textContent = "";
+        make(failure, "p", "is-harm", measured);
+        if (failed < ticket.seeds) make(failure, "p", "", `It fails with ${failed} of ${ticket.seeds} random seeds.`);
+        if (cause) make(failure, "p", "", cause);
+        replay(fault, seed, plays);
+      };
+      const button = addButton(faults, name, "replay", () => select(true), `${name} fails this goal. Replay that run.`);
+      selections.push(select);
     });
-  });
-  if (buttons.length) table.createCaption().textContent = "Click a failure to replay that run.";
-  for (const text of warnings) make(root, "p", "run-warning", `Warning: ${text}`);
-  if (!solved) return buttons;
+  }
+  selections[0]?.(false);
+  if (verdict) showRemarks(root, ticket, verdict);
+}
+
+/** @param {HTMLElement} root @param {Ticket} ticket @param {ExerciseVerdict} verdict */
+function showRemarks(root, ticket, { solved, needless, warnings }) {
   for (const name of needless) make(root, "p", "", `The goals also hold without your change of ${name}.`);
-  showExplanation(root, ticket);
-  return buttons;
+  if (solved) showExplanation(root, ticket);
+  if (!warnings.length) return;
+  const details = make(root, "details");
+  make(details, "summary", "", warnings.length === 1 ? "1 warning" : `${warnings.length} warnings`);
+  for (const text of warnings) make(details, "p", "", text);
 }
 
 /** @param {HTMLElement} root @param {Ticket} ticket */
 export function showExplanation(root, { explanation, interview }) {
   if (explanation) make(root, "p", "", explanation);
-  if (interview) make(root, "p", "interview", `In an interview: “${interview}”`);
+  if (!interview) return;
+  const details = make(root, "details", "interview");
+  make(details, "summary", "", "In an interview");
+  make(details, "p", "", `“${interview}”`);
 }

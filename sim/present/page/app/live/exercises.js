@@ -2,8 +2,9 @@
 import { addButton, make } from "../common/dom.js";
 import { runOfEntry } from "../model/state.js";
 import { FirstScreen } from "../screen/first_screen.js";
-import { ExerciseMenu, isSettingOf, ownerName } from "./exercise_menu.js";
-import { budgetLabel, showExplanation, showVerdict } from "./exercise_verdict.js";
+import { ExerciseNotes } from "./exercise_notes.js";
+import { ExerciseSettings } from "./exercise_settings.js";
+import { showGoals, verdictHeading } from "./exercise_verdict.js";
 import { engineError } from "./scenario_history.js";
 
 const STORAGE_PREFIX = "kafkasim-exercise-";
@@ -39,11 +40,8 @@ const errorText = response => engineError(response).replace(/^kafkasim: error: /
 const rejectionText = ({ rejection }) => rejection && `These settings are invalid together: ${rejection}`;
 
 export class ExercisePanel {
-  /**
-   * @param {HTMLElement} root @param {HTMLElement} bar receives the list of exercises
-   * @param {PageData} data @param {import("./engine.js").EngineClient} engine
-   */
-  constructor(root, bar, { exercises = [], first_exercise: first, course = [] }, engine) {
+  /** @param {HTMLElement} root @param {PageData} data @param {import("./engine.js").EngineClient} engine */
+  constructor(root, { exercises = [], first_exercise: first, course = [] }, engine) {
     this.root = root;
     this.exercises = exercises;
     this.course = course;
@@ -53,47 +51,68 @@ export class ExercisePanel {
     this.index = first ? exercises.findIndex(({ key }) => key === first) : unsolved;
     /** @type {Ticket | null} It has the values of the present attempt. */
     this.ticket = null;
-    /** The run in the diagram. */
-    this.shown = { fault: 0, seed: 1 };
+    /** @type {ExerciseSettings | null} */
+    this.settings = null;
+    /** The run in the diagram. Its fault is described once the user has asked for it. */
+    this.shown = { fault: 0, seed: 1, isDescribed: false };
     /** These counters identify the latest ticket and the latest run, so that an earlier response is ignored. */
     this.versions = this.replays = 0;
-    /** @type {Promise<unknown>} Changes and checks wait for the previous change. */
-    this.lastChange = Promise.resolve();
-    this.chooser = make(make(bar, "label", "exercise-chooser", "Exercise "), "select");
-    this.chooser.onchange = () => this.open(this.chooser.selectedIndex);
-    this.listExercises();
-    this.notes = make(root, "div", "course-notes");
-    this.notes.tabIndex = 0;  // the keyboard can scroll it
-    this.texts = make(this.notes, "div");
-    this.settings = make(this.notes, "div", "exercise-settings");
-    this.help = make(this.notes, "div", "exercise-help");
-    this.result = make(this.notes, "div", "exercise-result");
-    this.result.setAttribute("aria-live", "polite");
-    const buttons = make(this.notes, "p", "offers exercise-buttons");
-    addButton(buttons, "Check", "check", () => this.check()).className = "main";
-    addButton(buttons, "Hint", "hint", () => this.showHints(1));
-    addButton(buttons, "Solution", "solution", () => this.showSolution());
-    addButton(buttons, "Start again", "reset", () => this.change(() => []));
+    /** @type {Promise<string>} Changes and checks wait for the previous change. It gives the error of a rejected value. */
+    this.lastChange = Promise.resolve("");
+
+    root.classList.add("workspace");
+    const header = make(root, "div", "workspace-heading");
+    header.setAttribute("aria-live", "polite");
+    this.heading = make(header, "h1");
+    this.heading.tabIndex = -1;
+    this.subheading = make(header, "p");
+    const stage = make(root, "div", "stage");
+    this.progress = make(stage, "p", "exercise-progress");
+    this.progress.setAttribute("role", "status");
     /** @type {FirstScreen} */
-    this.screen = new FirstScreen(make(root, "div"), {
+    this.screen = new FirstScreen(make(stage, "div"), {
       heading: "h2",
-      onPick: (target, element) => this.openMenu(element, setting => isSettingOf(target, setting)),
+      onSeek: () => { this.screen.prompt.hidden = this.screen.step > 0; },
+      onPick: target => {
+        if (this.settings) this.status.textContent = this.settings.select(target) ? "" : "This part has no settings.";
+      },
     });
+    const dock = make(root, "div", "dock");
+    this.content = make(dock, "div", "exercise-content");
+    this.notes = new ExerciseNotes(make(this.content, "div", "exercise-notes"));
+    this.goals = make(this.content, "div", "exercise-result");
+    this.goals.setAttribute("aria-live", "polite");
+    this.settingRows = make(this.content, "div", "exercise-settings");
+    const footer = make(dock, "div", "exercise-footer");
+    this.status = make(footer, "p", "exercise-status");
+    this.status.setAttribute("role", "status");
+    this.nextButton = make(footer, "button", "dock-button is-next");
+    this.addLinks(make(footer, "div", "dock-links"));
     document.addEventListener("keydown", event => {
-      const isTaken = event.target instanceof Element && event.target.closest("select, dialog, .course-notes");
+      const isTaken = event.target instanceof Element && event.target.closest("input, select, .exercise-notes");
       const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
       if (!isTaken && isPlain && root.offsetParent && this.screen.run) this.screen.handleKey(event);
     });
   }
 
-  get state() { return this.states[this.index]; }
-
-  listExercises() {
-    this.chooser.textContent = "";
-    this.exercises.forEach(({ title }, i) =>
-      make(this.chooser, "option", "", `${i + 1} ${title}${this.states[i].solved ? " (solved)" : ""}`));
-    this.chooser.selectedIndex = this.index;
+  /** @param {HTMLElement} links */
+  addLinks(links) {
+    const { notes } = this;
+    /** @type {(text: string, name: string, action: (ticket: Ticket) => void) => Element} */
+    const addLink = (text, name, action) => addButton(links, text, name, () => this.ticket && action(this.ticket));
+    addLink("Set-up", "setup", ticket => notes.showSetup(ticket));
+    addLink("Faults", "faults", ticket => notes.showFaults(ticket, fault => this.replay(fault, 1, true)));
+    addLink("Hint", "hint", ticket => this.showHints(ticket, Math.max(1, this.state.hints)));
+    addLink("Solution", "solution", ticket => notes.showSolution(ticket, () => {
+      notes.close();
+      this.change(() => ticket.solution);
+    }));
+    addLink("Reset", "reset", () => this.change(() => []));
+    addButton(links, "Exercises", "list", () => notes.showList(
+      this.exercises.map(({ title }, i) => ({ title, solved: this.states[i].solved })), this.index, i => this.open(i)));
   }
+
+  get state() { return this.states[this.index]; }
 
   /** Another tab may have solved the exercise, or have shown more hints. */
   save() {
@@ -131,104 +150,98 @@ export class ExercisePanel {
     const version = ++this.versions;
     ++this.replays;
     this.screen.pause();
-    this.chooser.selectedIndex = this.index = index;
-    this.ticket = null;
-    this.shown = { fault: 0, seed: 1 };
+    if (this.root.contains(document.activeElement)) this.heading.focus();
+    this.index = index;
+    this.lastChange = this.lastChange.then(() => "");
+    this.ticket = this.settings = null;
+    this.shown = { fault: 0, seed: 1, isDescribed: false };
     this.root.dataset.phase = "loading";
-    for (const part of [this.texts, this.settings, this.help, this.result]) part.textContent = "";
-    make(this.texts, "h1", "", this.exercises[index].title);
+    this.progress.textContent = "Loading the exercise …";
+    this.notes.close();
+    for (const part of [this.goals, this.settingRows, this.status]) part.textContent = "";
+    this.showHeading(this.exercises[index].title, "");
+    this.offerNext("Check", "check", () => this.check());
     const response = await this.savedTicket();
     if (version !== this.versions) return;
     const ticket = response?.diagnostics.exercise;
     if (!ticket) {
-      make(this.texts, "p", "fails", errorText(response));
+      this.progress.textContent = errorText(response);
       return;
     }
-    this.showTicket(ticket);
+    this.settings = new ExerciseSettings(this.settingRows, ticket.settings, setting => this.definitionOf(setting),
+      word => this.change(changes => [...changes, word]));
+    this.settings.show(ticket.settings);
+    this.status.textContent = rejectionText(ticket);
     this.useTicket(ticket);
-    this.showHints(0);
-    this.notes.scrollTop = 0;
   }
 
-  /** @param {Ticket} ticket */
-  showTicket(ticket) {
-    make(this.texts, "p", "", ticket.ticket);
-    make(this.texts, "p", "", ticket.setup);
-    make(this.texts, "h2", "", "Faults");
-    const faults = make(this.texts, "ul");
-    ticket.faults.forEach(({ name, description }, fault) => {
-      const item = make(faults, "li");
-      addButton(item, name, "fault", () => this.replay(fault, 1, true), `Play the fault ${name}`);
-      item.append(` ${description}`);
-    });
-    make(this.texts, "h2", "", `Goals, for ${ticket.seeds} random seeds`);
-    const goals = make(this.texts, "ol");
-    for (const { label, faults: names } of ticket.goals) {
-      make(goals, "li", "", `${label} (${names.length === ticket.faults.length ? "each fault" : names.join(", ")})`);
-    }
-    if (ticket.budget !== null) make(goals, "li", "budget");
+  /** @param {ExerciseSetting} setting */
+  definitionOf({ definition, step: name }) {
+    const step = this.course.find(({ file }) => file === `${name}.yaml`);
+    return step ? `${definition} Course: ${step.number}.` : definition;
+  }
+
+  /** @param {string} text @param {string} below @param {string} [className] */
+  showHeading(text, below, className = "") {
+    Object.assign(this.heading, { textContent: text, className });
+    this.subheading.textContent = below;
+  }
+
+  /** @param {string} text @param {string} name @param {() => void} action */
+  offerNext(text, name, action) {
+    Object.assign(this.nextButton, { textContent: text, onclick: action }).dataset.do = name;
   }
 
   /**
-   * Shows the values of an attempt, and its run.
+   * Shows the goals of an attempt, and its run.
    * @param {Ticket} ticket
    */
   useTicket(ticket) {
     this.ticket = ticket;
     this.state.changes = ticket.changes;
-    this.settings.textContent = this.result.textContent = "";
-    this.texts.querySelector(".budget")?.replaceChildren(budgetLabel(ticket));
-    make(this.settings, "h2", "", "Settings: click one, or a part of the cluster");
-    for (const owner of new Set(ticket.settings.map(ownerName))) {
-      const line = make(this.settings, "p", "", `${owner}: `);
-      for (const setting of ticket.settings.filter(one => ownerName(one) === owner)) this.addSetting(line, setting);
-    }
-    if (ticket.rejection) make(this.result, "p", "fails", rejectionText(ticket));
+    this.showVerdict(ticket);
     this.replay(this.shown.fault, this.shown.seed, false);
   }
 
-  /** @param {HTMLElement} line @param {ExerciseSetting} setting */
-  addSetting(line, setting) {
-    const { name, value, start } = setting;
-    const button = addButton(line, `${name}=${value}`, "setting", () =>
-      this.openMenu(button, other => ownerName(other) === ownerName(setting), name));
-    Object.assign(button.dataset, { pick: "setting", name });  // the menu returns the focus by these
-    button.classList.toggle("is-changed", value !== start);
-  }
-
-  /** @param {Element} element @param {(setting: ExerciseSetting) => boolean} isShown @param {string} [focused] */
-  openMenu(element, isShown, focused) {
-    this.screen.pause();
-    const stepNumber = (/** @type {string} */ name) => this.course.find(step => step.file === `${name}.yaml`)?.number;
-    const withStep = (/** @type {ExerciseSetting} */ one) =>
-      stepNumber(one.step) ? { ...one, definition: `${one.definition} Course: ${stepNumber(one.step)}.` } : one;
-    new ExerciseMenu(element, {
-      settings: () => this.ticket?.settings.map(withStep) ?? [],
-      change: word => this.change(changes => [...changes, word]),
-    }).show(isShown, focused);
+  /**
+   * Without a verdict, it shows the complaint.
+   * @param {Ticket} ticket @param {ExerciseVerdict} [verdict]
+   */
+  showVerdict(ticket, verdict) {
+    const { title } = this.exercises[this.index];
+    if (verdict) this.showHeading(verdictHeading(ticket, verdict), title, verdict.solved ? "is-fixed" : "is-harm");
+    else this.showHeading(title, ticket.ticket.split(/(?<=[.?!])\s+(?=[A-Z])/)[0]);
+    showGoals(this.goals, ticket, verdict, (fault, seed, plays) => {
+      this.shown.isDescribed = true;
+      this.replay(fault, seed, plays);
+    });
+    const unsolved = this.states.flatMap((state, i) => state.solved ? [] : [i]);
+    const next = unsolved.find(i => i > this.index) ?? unsolved[0];
+    if (verdict?.solved && next !== undefined) this.offerNext("Next exercise", "next", () => this.open(next));
+    else this.offerNext("Check", "check", () => this.check());
   }
 
   /**
-   * Returns the error message, or "". Settings that are invalid together are kept, because the next change can repair
-   * them.
-   * @param {(changes: string[]) => string[]} edit @returns {Promise<string>}
+   * Settings that are invalid together are kept, because the next change can repair them.
+   * @param {(changes: string[]) => string[]} edit
    */
   change(edit) {
     const { index } = this;
-    const done = this.lastChange.then(async () => {
+    this.lastChange = this.lastChange.then(async () => {
       if (index !== this.index) return "";
       const response = await this.send(edit(this.state.changes), false);
       const ticket = response?.diagnostics.exercise;
-      if (index !== this.index || !ticket) return errorText(response);
+      if (index !== this.index) return "";
+      this.status.textContent = ticket ? rejectionText(ticket) : errorText(response);
+      if (!ticket) return errorText(response);
+      this.settings?.show(ticket.settings);
       if (ticket.changes.join() !== this.state.changes.join()) {
         ++this.versions;
         this.useTicket(ticket);
         this.save();
       }
-      return rejectionText(ticket);
+      return "";
     });
-    this.lastChange = done;
-    return done;
   }
 
   /** @param {number} fault @param {number} seed @param {boolean} plays */
@@ -238,78 +251,54 @@ export class ExercisePanel {
     const number = ++this.replays;
     const { file, text } = this.exercises[this.index];
     const { name: variant, description } = ticket.faults[fault];
-    this.shown = { fault, seed };
+    this.shown = { fault, seed, isDescribed: plays || this.shown.isDescribed };
     screen.pause();
-    screen.title.textContent = `Simulating the fault ${variant} …`;
+    this.progress.textContent = `Simulating the fault ${variant} …`;
     screen.root.setAttribute("aria-busy", "true");
     const request = { file, text, data: [], seed: String(seed), sets: ticket.sets, variant, run: true };
     const response = await this.engine.send(request);
     const entry = response?.page?.runs[0];
     if (number !== this.replays) return;
-    if (!entry) {
-      screen.title.textContent = rejectionText(ticket) || errorText(response);
-      return;
-    }
+    this.progress.textContent = entry ? "" : rejectionText(ticket) || errorText(response);
+    if (!entry) return;
     this.root.dataset.phase = "shown";
     screen.root.removeAttribute("aria-busy");
-    screen.show({ ...runOfEntry(entry), label: "" }, { title: `Fault ${variant}, seed ${seed}: ${description}` });
+    screen.prompt.textContent = "";
+    make(screen.prompt, "b", "", `Fault ${variant}${seed === 1 ? "" : `, seed ${seed}`}`);
+    if (this.shown.isDescribed) screen.prompt.append(` ${description}`);
+    screen.show({ ...runOfEntry(entry), label: "" });
     if (!plays) return;
     screen.root.scrollIntoView({ block: "nearest" });
     screen.play();
   }
 
   async check() {
-    await this.lastChange;
-    const { ticket, result } = this;
-    if (!ticket) return;
+    const rejectedValue = await this.lastChange;
+    const { ticket } = this;
+    if (!ticket || rejectedValue) return;  // the status says why the value is rejected
     const version = ++this.versions;
-    result.replaceChildren("Checking …");
-    result.scrollIntoView({ block: "center" });
+    this.status.textContent = "";
+    this.nextButton.textContent = "Checking …";
     const response = await this.send(ticket.changes, true);
     if (version !== this.versions) return;
     const verdict = response?.diagnostics.verdict;
-    result.textContent = "";
-    if (!verdict) {
-      make(result, "p", "fails", errorText(response));
-      return;
+    if (!verdict) this.status.textContent = errorText(response);
+    if (verdict?.solved) {
+      this.state.solved = true;
+      this.save();
     }
-    let plays = false;
-    showVerdict(result, ticket, verdict, (fault, seed) => this.replay(fault, seed, plays))[0]?.click();
-    plays = true;
-    if (verdict.solved) this.finish();
-    result.scrollIntoView({ block: "start" });
+    this.notes.close();
+    this.showVerdict(ticket, verdict);
+    if (!verdict) return;
+    this.content.scrollTop = 0;
+    this.heading.scrollIntoView({ block: "nearest" });
+    this.goals.querySelector("li:has(.exercise-failure)")?.scrollIntoView({ block: "nearest" });
   }
 
-  finish() {
-    this.state.solved = true;
+  /** @param {Ticket} ticket @param {number} count */
+  showHints(ticket, count) {
+    this.state.hints = Math.min(ticket.hints.length, count);
     this.save();
-    this.listExercises();
-    const unsolved = this.states.flatMap((state, i) => state.solved ? [] : [i]);
-    const next = unsolved.find(i => i > this.index) ?? unsolved[0];
-    if (next !== undefined) addButton(make(this.result, "p"), "Next exercise", "next", () => this.open(next));
-  }
-
-  /** @param {number} more */
-  showHints(more) {
-    if (!this.ticket) return;
-    const { hints } = this.ticket;
-    const hasNoMore = more > 0 && this.state.hints >= hints.length;
-    this.state.hints = Math.min(hints.length, this.state.hints + more);
-    this.help.textContent = "";
-    hints.slice(0, this.state.hints).forEach((hint, i) => make(this.help, "p", "", `Hint ${i + 1}: ${hint}`));
-    if (hasNoMore) make(this.help, "p", "", "There is no further hint.");
-    if (!more) return;
-    this.save();
-    this.help.scrollIntoView({ block: "center" });
-  }
-
-  showSolution() {
-    const { ticket, help } = this;
-    if (!ticket) return;
-    help.textContent = "";
-    make(help, "p", "verdict", `A solution: ${ticket.solution.join(", ")}.`);
-    showExplanation(help, ticket);
-    addButton(make(help, "p"), "Use these settings", "use", () => this.change(() => ticket.solution));
-    help.scrollIntoView({ block: "center" });
+    this.notes.showHints(ticket.hints, count, () => this.showHints(ticket, count + 1));
   }
 }

@@ -1,5 +1,5 @@
-// The list of all lessons in the playground, and the search over them and the model answers.
-import { make } from "../common/dom.js";
+// The list of the lessons in the playground, and the search over them and the model answers.
+import { addButton, make } from "../common/dom.js";
 
 const TEMPLATE_TEXT = `name: acks=all loses no acknowledged record when the leader crashes
 start: warm
@@ -16,9 +16,15 @@ expect:
   - lost(checkout) == 0
 `;
 /** @type {Lesson} */
-const TEMPLATE = { topic: "", file: "my-scenario.yaml", question: "Start from a template", text: TEMPLATE_TEXT };
+const TEMPLATE = { topic: "", file: "my-scenario.yaml", question: "Write your own scenario", text: TEMPLATE_TEXT };
 
 const OTHER_QUESTIONS = 3;
+/** A button shows the rest of a longer list. */
+const MAX_LISTED = 30;
+const LEVELS = { basic: "Basic", intermediate: "Intermediate", advanced: "Advanced" };
+
+/** @param {Lesson[]} lessons */
+const lessonCount = ({ length }) => `${length} lesson${length === 1 ? "" : "s"}`;
 
 /** @typedef {{ best?: ModelAnswer, fits?: boolean, others: ModelAnswer[], lessons: Lesson[] }} Found In rank order. */
 /** @typedef {(query: string) => Promise<Found>} Search */
@@ -44,17 +50,66 @@ export function makeSearch(engine, { lessons = [], answers = [], synonyms = "" }
 /** @param {Lesson[]} lessons @param {string} file */
 export const findLesson = (lessons, file) => [...lessons, TEMPLATE].find(lesson => lesson.file === file);
 
-/** @param {HTMLElement} root @param {Lesson[]} lessons @param {(lesson: Lesson) => void} open */
+/**
+ * The words by which the filter finds a lesson: its chapter, level, file and title, and the comments at its start.
+ * @param {Lesson} lesson
+ */
+function wordsOf({ topic, level, file, text }) {
+  const comments = text.match(/^(#.*\n)*/)?.[0].replace(/^# (keywords:|yaml-language-server:.*)/gm, "");
+  return [topic, level, file, comments, text.match(/^name:(.*)/m)?.[1]].join(" ").toLowerCase();
+}
+
+/**
+ * Shows the index of the chapters, and either the lessons of one chapter or those that have the typed words.
+ * @param {HTMLElement} root @param {Lesson[]} lessons @param {(lesson: Lesson) => void} open
+ */
 export function showLessons(root, lessons, open) {
-  const list = make(root, "div", "found all");
-  for (const topic of new Set(lessons.map(lesson => lesson.topic))) {
-    const box = make(list, "section");
-    make(box, "h2", "", topic);
-    for (const lesson of lessons.filter(other => other.topic === topic)) addLessonButton(box, lesson, open);
-  }
-  const templateSection = make(list, "section", "own");
-  make(templateSection, "h2", "", "Write your own scenario");
-  addLessonButton(templateSection, TEMPLATE, open);
+  const part = make(root, "div", "lesson-list");
+  const filter = Object.assign(make(part, "input"), { type: "search", id: "lesson-filter", autocomplete: "off" });
+  filter.placeholder = `Search ${lessons.length} lessons`;
+  filter.setAttribute("aria-label", filter.placeholder);
+  const index = make(part, "nav", "lesson-chapters");
+  index.setAttribute("aria-label", "Chapters");
+  const heading = make(part, "h1");
+  heading.setAttribute("aria-live", "polite");
+  const list = make(part, "div", "lesson-groups");
+  const chapters = [...new Set(lessons.map(lesson => lesson.topic))];
+  let chapter = chapters[0];
+  const draw = (limit = MAX_LISTED) => {
+    const words = filter.value.toLowerCase().split(/\s+/).filter(Boolean);
+    const shown = lessons.filter(lesson =>
+      words.length ? words.every(word => wordsOf(lesson).includes(word)) : lesson.topic === chapter);
+    buttons.forEach((button, i) =>
+      button.setAttribute("aria-pressed", String(!words.length && chapters[i] === chapter)));
+    heading.textContent = words.length ? lessonCount(shown) : chapter;
+    list.textContent = "";
+    if (!shown.length) make(list, "p", "", "Try fewer words, or “Ask a question”.");
+    let room = limit;
+    for (const [level, label] of Object.entries(LEVELS)) {
+      const ofLevel = shown.filter(lesson => lesson.level === level).slice(0, room);
+      room -= ofLevel.length;
+      if (ofLevel.length) make(list, "h2", "", label);
+      for (const lesson of ofLevel) addLessonButton(list, lesson, open);
+    }
+    if (shown.length <= limit) return;
+    addButton(make(list, "p"), `Show all ${lessonCount(shown)}`, "all-lessons", () => {
+      draw(shown.length);
+      list.querySelectorAll("button")[limit].focus();
+    });
+  };
+  const buttons = chapters.map(title => {
+    const button = addButton(index, title, "chapter", () => {
+      chapter = title;
+      filter.value = "";
+      draw();
+      heading.scrollIntoView({ block: "nearest" });
+    });
+    make(button, "small", "", ` ${lessons.filter(lesson => lesson.topic === title).length}`);
+    return button;
+  });
+  addLessonButton(make(index, "div", "own"), TEMPLATE, open);
+  filter.oninput = () => draw();
+  draw();
 }
 
 /**
@@ -71,8 +126,7 @@ export function showSearch(root, search, open, openStep) {
   status.setAttribute("aria-live", "polite");
   const draw = (/** @type {Found} */ { best, fits, others, lessons }) => {
     answer.textContent = found.textContent = "";
-    const count = `${lessons.length} lesson${lessons.length === 1 ? "" : "s"}.`;
-    status.textContent = !input.value.trim() ? "" : `${best ? "" : "No answer fits. "}${count}`;
+    status.textContent = !input.value.trim() ? "" : `${best ? "" : "No answer fits. "}${lessonCount(lessons)}.`;
     const mark = fits ? "" : "Closest answer: ";
     if (best) addAnswer(answer, "h2", { ...best, question: mark + best.question }, openStep);
     if (others.length) make(answer, "h2", "", fits ? "Related questions" : "Other close questions");

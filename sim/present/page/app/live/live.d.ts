@@ -90,10 +90,10 @@ interface Diagnostics {
 
 /** An exercise as the playground lists it. `key` identifies it in the student's progress. */
 interface ListedExercise { key: string; file: string; title: string; chapter: string; text: string }
-/** A setting with a range has no choices. `offered` describes the choices or the range. */
+/** A setting has either choices or a range from `low` to `high`. `offered` describes the choices or the range. */
 interface ExerciseSetting {
   name: string; section: string; owner: string; value: string; start: string; choices: string[]; offered: string;
-  definition: string; step: string; price: number;
+  low: string; high: string; definition: string; step: string; price: number;
 }
 /** An exercise with the values of one attempt. `changes` and `solution` are NAME=VALUE, and `sets` PATH=VALUE. */
 interface Ticket {

@@ -28,7 +28,7 @@ export class Playground {
     document.body.classList.add("playground");
     this.navigation = this.createNavigation();
     this.course = new CoursePanel(byId("course"), byId("start"), steps, new EngineClient(engine.packed));
-    this.exercises = new ExercisePanel(byId("exercises"), byId("start"), data, new EngineClient(engine.packed));
+    this.exercises = new ExercisePanel(byId("exercises"), data, new EngineClient(engine.packed));
     if (data.first_exercise && !location.hash) history.replaceState(null, "", "#exercises");
     showLessons(byId("lessons"), lessons, open);
     showSearch(byId("lessons"), makeSearch(new EngineClient(engine.packed), data), open, file => {

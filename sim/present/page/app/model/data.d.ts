@@ -353,7 +353,7 @@ interface CourseStep { number: string; chapter: string; title: string; file: str
 /** `step` and `lessons` are names of files. `step` is empty if no step teaches the subject. */
 interface ModelAnswer { question: string; text: string; step: string; lessons: string[]; wordings: string[] }
 
-interface Lesson { topic: string; folder?: string; file: string; question: string; text: string }
+interface Lesson { topic: string; folder?: string; level?: string; file: string; question: string; text: string }
 
 // The interface of the engine, which sim/commands/web/engine.cpp implements.
 
