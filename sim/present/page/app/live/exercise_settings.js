@@ -60,7 +60,7 @@ export class ExerciseSettings {
     row.dataset.setting = name;
     this.rows.set(name, choices);
     if (definition) {
-      const label = /** @type {HTMLElement} */ (row.querySelector("b"));
+      const label = /** @type {HTMLElement} */ (row.querySelector(".setting-label"));
       label.textContent = "";
       const toggle = addButton(label, name, "define", () =>
         toggle.setAttribute("aria-expanded", String(row.classList.toggle("is-defined"))));
