@@ -1,7 +1,7 @@
 // Runs in the browser for diagram_layout.py. It compares a drawn diagram with its frame, and returns the faults.
 /* eslint-env browser */
 
-const TOLERANCE = 0.6, SAMPLE_DISTANCE = 3;
+const TOLERANCE = 0.6, SAMPLE_DISTANCE = 3, MIN_FONT_SIZE = 13;
 /** The part of a text's box, at its top and at its bottom, that has no glyphs. */
 const LEADING = 0.14;
 
@@ -43,6 +43,8 @@ function* layoutFaults(svg, longNames) {
     if (points.some(({ x, y }) => x > left && x < right && y > top && y < bottom)) yield `a line crosses ${name}`;
     if (badges.some(badge => overlap(badge, text))) yield `a badge covers ${name}`;
     if (node.textContent.includes("…") && !longNames) yield `${name} is cut`;
+    if (parseFloat(getComputedStyle(node).fontSize) * node.getScreenCTM().a < MIN_FONT_SIZE - 0.01)
+      yield `${name} is too small`;
     if (/NaN|undefined/.test(name)) yield `${name} has no value`;
     for (const other of texts.slice(0, i))
       if (overlap(text, other)) yield `${name} overlaps "${other.node.textContent}"`;
@@ -60,7 +62,7 @@ function* countFaults(view, frame) {
   const members = frame.groups.flatMap(group => group.members);
   for (const node of nodesIn(view.svg, "[data-fact]")) {
     const [field, lane] = node.dataset.fact.split(" ");
-    if (["state", "role", "owns", "note", "owner"].includes(field)) continue;
+    if (["state", "role", "owns", "note", "owner", "side"].includes(field)) continue;
     const { card, name } = (node.closest("[data-card]") || node).dataset;
     const named = (list, wanted) => list.find(item => (item.name || item.broker) === wanted);
     let value;
@@ -152,3 +154,30 @@ window.diagramFaults = (view, frame, longNames) => [
   ...layoutFaults(view.svg, longNames), ...countFaults(view, frame), ...leaderFaults(view, frame),
   ...clientFaults(view, frame), ...groupFaults(view, frame), ...networkFaults(view, frame),
 ];
+
+function* smallFaults(view, frame) {
+  const { width, height } = view.svg.viewBox.baseVal;
+  if (width > innerWidth || height > innerHeight) yield `the diagram needs ${width} x ${height} px`;
+  const [group] = frame.groups;
+  // In these runs, the member has processed all records of a new leader.
+  if (frame.lanes[0].replicas.some(replica => replica.stale_leader) && nodesIn(view.svg, "[data-part=unread]").length)
+    yield "processed records have the colour of the lag";
+  for (const [side, names] of (frame.sides || []).entries()) {
+    const cards = names.flatMap(name => [...cardsOf(view, "broker", name), ...cardsOf(view, "controller", name)]);
+    if (factsOf(cards, "state")) yield "a machine of a side has a state";
+    if (cards.some(card => factsOf([card], "side") !== `side ${"AB"[side]}`)) yield "a card lacks its side";
+  }
+  const records = nodesIn(view.svg, "[data-record]").map(node => ({
+    texts: nodesIn(node, "text").map(fullText), fill: getComputedStyle(node.firstChild).fill,
+  }));
+  const late = records.filter(({ texts }) => texts.includes("late")).length;
+  const isCounted = factsOf(cardsOf(view, "group", group.name), "late") || frame === view.plan.diagram.frames.at(-1);
+  if (view.plan.pictures ? isCounted && late !== (group.late || 0) : Boolean(late) !== Boolean(group.late))
+    yield `${late} records are marked, and ${group.late} are out of key order`;
+  const count = value => new Set(records.map(value)).size;
+  const keyOf = ({ texts }) => texts[0].match(/^([A-Z])\d+$/)[1];
+  if (count(keyOf) !== count(({ fill }) => fill) || count(keyOf) !== count(record => keyOf(record) + record.fill))
+    yield "the colours do not match the keys";
+}
+
+window.smallClusterFaults = (view, frame) => [...smallFaults(view, frame)];

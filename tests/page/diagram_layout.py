@@ -14,7 +14,8 @@ from browser import Browser
 
 HERE = pathlib.Path(__file__).resolve().parent
 SAMPLE_SIZE = 12
-WIDTH, PHONE_WIDTH = 1366, 360
+WIDTH, STAGE_WIDTH, PHONE_WIDTH = 1366, 830, 360
+STAGE_HEIGHT = 380
 OTHER_FOLDERS = ("reality", "studies", "exercises")
 ENTER = "\ue007"
 MAIN = "const in_main = (() => {"
@@ -57,6 +58,38 @@ consumers: { billing: { topics: [orders], members: 12 } }
 timeline:
   - { at: 12s, crash: broker 17, for: 15s }
 """
+# These clusters must fit into a stage. SMALL_FAULTS checks all their frames.
+SMALL = """
+name: three brokers, a producer and a group
+start: warm
+duration: 20s
+topics: { orders: { assignment: [[1, 2, 3]] } }
+producers: { checkout: { topic: orders, rate: 50/s, burst: 10, key: uniform(10), config: { acks: 1 } } }
+consumers: { shipping: { topics: [orders], process: 5ms } }
+variants:
+  split:
+    timeline: [{ at: 5s, partition: [[broker 1, broker 2], [broker 3, controller 101]] }]
+  round-robin:
+    topics.orders.assignment: [[1, 2, 3], [2, 3, 1], [3, 1, 2]]
+    producers.checkout.partition: round_robin
+    consumers.shipping.members: 2
+  few-records:
+    topics.orders.assignment: [[1, 2, 3], [2, 3, 1], [3, 1, 2]]
+    producers.checkout: { rate: 2/s, burst: 1, count: 24, key: sequence(4), partition: round_robin }
+    consumers.shipping.members: 3
+    timeline: [{ at: 3.9s, slow: shipping/1, process: 3s }]
+"""
+SMALL_FAULTS = """
+return testRuns.flatMap(({ label, run }) => {
+  const stage = document.body.firstChild;
+  stage.replaceChildren();
+  const view = new ClusterView(stage, run, run.diagram, { onPick() {} });
+  return run.diagram.frames.flatMap(frame => {
+    view.show(frame);
+    return smallClusterFaults(view, frame).map(fault => `${label} at ${frame.t} s: ${fault}`);
+  });
+});
+"""
 
 # Draws each step of each run, also with an opened partition. The first argument multiplies all counts, and the
 # second is the width of a phone.
@@ -68,6 +101,8 @@ window.picks = [];
 return testRuns.flatMap(({ label, run }) => {
   const diagram = JSON.parse(JSON.stringify(run.diagram), (key, value) => counts.test(key) ? scaled(value) : value);
   document.body.replaceChildren(document.createElement("div"));
+  document.body.className = arguments[1] ? "" : "screen";
+  document.body.firstChild.className = "screen-diagram";
   const options = { onPick: target => picks.push(target), stackWidth: arguments[1] };
   window.view = new ClusterView(document.body.firstChild, run, diagram, options);
   const check = mode => diagram.steps.flatMap((step, i) => {
@@ -136,15 +171,20 @@ def main() -> int:
     failed = 0
     with tempfile.TemporaryDirectory() as name, Browser() as browser:
         folder = pathlib.Path(name)
-        crowded, large = folder / "crowded.yaml", folder / "large.yaml"
+        crowded, large, small = (folder / f"{stem}.yaml" for stem in ("crowded", "large", "small"))
+        small.write_text(SMALL)
         crowded.write_text(CROWDED)
         large.write_text(LARGE)
-        scenarios = [crowded, large, *chosen_lessons(options)]
+        scenarios = [crowded, large, small, *chosen_lessons(options)]
         browser.driver.set_script_timeout(300)
         for scenario in scenarios:
             open_report(browser, options.program, scenario, folder)
             browser.size(PHONE_WIDTH, reduced_motion=True)
             faults = [f"on a phone, {fault}" for fault in browser.run(CHECK_STEPS, 1, PHONE_WIDTH)]
+            browser.size(STAGE_WIDTH, STAGE_HEIGHT, reduced_motion=True)
+            faults += [f"in a stage, {fault}" for fault in browser.run(CHECK_STEPS, 1)]
+            if scenario == small:
+                faults += browser.run(SMALL_FAULTS)
             browser.size(WIDTH, 768, reduced_motion=True)
             faults += browser.run(CHECK_STEPS, 1)
             if scenario == crowded:

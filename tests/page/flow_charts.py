@@ -15,6 +15,7 @@ from interactions import CLOCK, press
 Facts = Iterator[tuple[str, bool]]
 AGE, LATENCY, WAITING, COMMITTED, THROUGHPUT = (
     f"[data-chart={name}]" for name in ("age", "latency", "waiting", "committed-lag", "throughput"))
+END = "\ue010"
 EARLIEST = "topics: [orders], config: { auto.offset.reset: earliest }"
 PRODUCER = "producers: { checkout: { topic: orders, rate: 100/s, key: uniform(1000) } }"
 
@@ -89,13 +90,26 @@ def slow_consumer(browser: Browser, summary: str) -> Facts:
     yield "50 records/s are delivered", 45 < min(rates) <= max(rates) < 55
 
 
-def dead_consumer(browser: Browser, _: str) -> Facts:
+def dead_consumer(browser: Browser, summary: str) -> Facts:
     yield "the heading says that records are missing", "not all arrive" in browser.text(f"{LATENCY} figcaption")
     yield "the chart counts them", "2,600" in browser.text(LATENCY)
     yield "they have a bar", bool(styles(browser, f"{LATENCY} .is-missing"))
-    yield "they are in the log", 2550 < max(count for t, count in lines(browser, WAITING, ".in-log")[0]) < 2650
+    peak = clients(browser)[0]["max_backlog"]
+    drawn = max(count for t, count in lines(browser, WAITING, ".in-log")[0])
+    yield "the lag includes the uncommitted records", peak > 2700 and abs(drawn / peak - 1) < 0.01
+    browser.keys(END)
+    for part in (".strip-figures:has(.in-log)", ".cluster-view [data-fact=unread]"):
+        yield f"{part} has the summary's lag", f"{peak:,}" in browser.text(part) and f"{peak:,}" in summary
+    fills = styles(browser, ".cluster-view [data-part=unread], .strip-plot .in-log", "fill")
+    yield "the log and the strip have one colour for the lag", len(fills) > 1 and len(set(fills)) == 1
     yield "nothing is delivered", all(
         rate < 1 for t, rate in lines(browser, THROUGHPUT, ".rate-delivered")[0] if t > 15)
+
+
+def slow_member(browser: Browser, _: str) -> Facts:
+    since = clients(browser)[0]["in_transit_from_s"]
+    drawn = [t for line in lines(browser, LATENCY, ":is(.max, .slowest)") for t, _ in line]
+    yield "no latency is drawn for the records that still wait", max(drawn) < since + 0.1 < 19.5
 
 
 def unknown_lag(browser: Browser, _: str) -> Facts:
@@ -130,6 +144,12 @@ def lost_records(browser: Browser, _: str) -> Facts:
     yield "lost records do not wait", not styles(browser, f"{WAITING} .is-lost")
 
 
+def old_leader(browser: Browser, _: str) -> Facts:
+    times = [t for line in lines(browser, AGE, ".age") for t, _ in line]
+    yield "no low latency is drawn while all records are lost", min(times) < 4 and not any(16 < t < 24 for t in times)
+    yield "the line has a gap", not any(line[0][0] < 20 < line[-1][0] for line in lines(browser, AGE, ".age"))
+
+
 def start_up(browser: Browser, _: str) -> Facts:
     browser.run("document.querySelector('#findings > button')?.click()")
     yield "a finding has the label", "during start-up" in browser.text("#findings")
@@ -155,6 +175,8 @@ CASES = {
     ten_groups: scenario(20, {f"g{i}": f"process: {2 * i + 1}ms" for i in range(10)}),
     slow_consumer: scenario(40, {"billing": "process: 20ms"}),
     dead_consumer: scenario(40, BILLING, timeline="{ at: 14s, crash: billing }"),
+    slow_member: "start: warm\n" + scenario(20, {"billing": "members: 3"},
+                                           "partitions: 3", "{ at: 2s, slow: billing/2, process: 500ms }"),
     unknown_lag: scenario(50, BILLING, "assignment: [[1, 2, 3], [2, 3, 1]]",
                           "{ at: 10s, shutdown: billing }, { at: 30s, crash: broker 2 }"),
     two_populations: scenario(40, {"billing": "members: 2"}, "partitions: 6",
@@ -162,6 +184,9 @@ CASES = {
     slow_workers: "start: warm\n" + scenario(20, {"billing": "process: 40ms, workers: 2"}),
     lost_records: "start: warm\n" + scenario(
         30, BILLING, "", "{ at: 8s, freeze: followers of orders-0, for: 3s }, { at: 10s, crash: leader of orders-0 }",
+    ).replace("rate: 100/s,", "rate: 100/s, config: { acks: 1 },"),
+    old_leader: "start: warm\n" + scenario(
+        25, BILLING, "", "{ at: 5s, isolate: leader of orders-0, except: clients }",
     ).replace("rate: 100/s,", "rate: 100/s, config: { acks: 1 },"),
     start_up: scenario(20, BILLING),
 }

@@ -95,3 +95,10 @@ def test_a_log_directory_stays_offline_after_the_repair(tmp_path):
     offline = {frame["t"]: frame["brokers"][0].get("offline_dir", False) for frame in page["diagram"]["frames"]}
     assert {is_offline for t, is_offline in offline.items() if 10 < t < 45} == {True}
     assert {is_offline for t, is_offline in offline.items() if t < 5 or t > 60} == {False}
+
+
+def test_the_card_of_a_producer_says_that_its_application_has_stopped(tmp_path):
+    page = page_of(tmp_path, "two-producers-with-one-id", "--variant", "one-id")
+    labels = {frame["t"]: frame["producers"][1].get("transaction") for frame in page["diagram"]["frames"]}
+    assert {label for t, label in labels.items() if 21 < t < 80} == {"in initTransactions()"}
+    assert not any("initTransactions" in label for t, label in labels.items() if t > 80.01)

@@ -22,8 +22,7 @@ std::span<const Template> diagram_templates() {
       {"diagram.waiting", "{count:record} {count?waits|wait} in producer {producer}"},
       {"diagram.redelivered", "{count:record} {count?is|are} redelivered to group {group}[ ({total} so far)]"},
       {"diagram.backlog",
-       "group {group} has {count:record} to process[, and this lag grows by {growth}][, and this lag "
-       "shrinks by {decline}]"},
+       "group {group} has a lag of {count:record}[, which grows by {growth}][, which shrinks by {decline}]"},
       {"diagram.in-all", "in the whole run, {problem}"},
       {"diagram.at-times", "at times, {state}"},
       {"diagram.settling", "The traffic ends, and the cluster gets time to recover (the settle phase)"},
@@ -91,6 +90,7 @@ std::span<const Template> diagram_templates() {
       {"diagram.transaction.aborting", "transaction aborts"},
       {"diagram.transaction.must-abort", "must abort"},
       {"diagram.transaction.fatal", "fatal error"},
+      {"diagram.transaction.stopped", "application stopped"},
 
       // "now.ID" is the present tense of the state ID. Only the last step tells a state without one.
       {"now.reason.capacity",

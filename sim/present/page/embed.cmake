@@ -18,7 +18,8 @@ set(MODULES
     diagram/setting_buttons diagram/group_offsets diagram/named_records diagram/received_records
     diagram/producer_cards diagram/group_cards diagram/network_sides diagram/control_plane
     diagram/broker_rows diagram/column_grid diagram/column_links diagram/broker_columns diagram/diagram_notes
-    diagram/broker_tiles diagram/stack_links diagram/diagram_legend diagram/cluster_view
+    diagram/broker_tiles diagram/stack_links diagram/spread diagram/order_example
+    diagram/diagram_legend diagram/cluster_view
     screen/record_markers screen/record_tour
     screen/playback screen/step_track screen/strip screen/flow_strips screen/queue_strips screen/verdict screen/comparison
     screen/step_sentence screen/space_key screen/player screen/first_screen screen/svg_copy screen/slides

@@ -217,7 +217,8 @@ class FrameCapture {
     machine.waiting = history.outside ? 0 : history.gap.outstanding();
     machine.outage = open_outage(history.gap);
     machine.is_present = !history.outside || machine.sent > 0;
-    if (const ProducerDriver* driver = view_.producer_driver(host.index)) {
+    const ProducerDriver* driver = view_.producer_driver(host.index);
+    if (driver != nullptr) {
       const ProducerSpec& spec = view_.scenario().producers[driver->spec];
       const std::int64_t due = sends_due(host, spec, *driver, now_ + 1ns);
       machine.sent += due;
@@ -227,6 +228,11 @@ class FrameCapture {
       machine.is_present = !driver->member || has_run(host);
     }
     if (host.producer() != nullptr) machine.transaction = transaction_label(*host.producer());
+    // The client can keep retrying a call after the application has stopped waiting for it.
+    const bool is_initializing = machine.transaction == "diagram.transaction.initializing";
+    if (driver != nullptr && !machine.transaction.empty() &&
+        (driver->gave_up || (is_initializing && driver->stopped && !driver->calling)))
+      machine.transaction = "diagram.transaction.stopped";
     if (!host.up()) return;
     for (const auto& [tp, traffic] : traffic_.produced(host.index)) {
       const auto gap = history.gap_by_partition.find(tp);

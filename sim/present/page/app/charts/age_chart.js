@@ -1,6 +1,6 @@
 // Draws the age of the oldest unprocessed record on a linear axis. All runs share the scale.
 import { svg } from "../common/dom.js";
-import { ageMeaning, bandLabel, bandsOf, describeAge, highestAge, needsAge } from "../model/age.js";
+import { ageLines, ageMeaning, bandLabel, bandsOf, describeAge, highestAge, needsAge } from "../model/age.js";
 import { COLOURS, counterparts } from "../model/flow.js";
 import { maxOf } from "../model/state.js";
 import { formatLatency } from "../model/text.js";
@@ -47,12 +47,12 @@ export function drawAgeChart(frame, clients) {
     drawClients(chart, clients, {
       shape: "curve",
       meaning: `the oldest record of a ${worst.kind}`,
-      lines: client => [client.age ?? []],
+      lines: ageLines,
       figures: client => describeAge(run, client),
     });
     return true;
   }
   for (const mark of bandsOf(worst)) drawBand(chart, mark);
-  chart.draw("curve age", [worst.age ?? []]);
+  chart.draw("curve age", ageLines(worst));
   return true;
 }

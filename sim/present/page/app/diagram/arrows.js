@@ -114,7 +114,7 @@ export function drawLinks(scene, links, route, continues = false) {
     scene.symbols.add("cut");
   }
   drawArrow(pen, name, route, scene.badges);
-  scene.symbols.add(name === "flow" && route.weight === "thin" ? "fetch" : name);
+  scene.symbols.add(name);
 }
 
 /**

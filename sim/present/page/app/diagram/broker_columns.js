@@ -1,34 +1,23 @@
 // Draws the brokers as columns. Each partition is a horizontal lane with a box at its leader.
-import { replicaRole, tailSpan } from "./broker_rows.js";
-import { drawCard, nodeTitle, stateSpan } from "./cards.js";
-import { ColumnGrid, HEADER_LINE } from "./column_grid.js";
+import { drawCard, nodeTitle } from "./cards.js";
+import { ColumnGrid, HEADER_LINE, brokerDetails } from "./column_grid.js";
 import { drawColumnLinks } from "./column_links.js";
-import { roleSpan } from "./control_plane.js";
 import { drawOffsetColumn, drawOffsetMarks, markedBroker } from "./group_offsets.js";
 import { drawLog } from "./log_bar.js";
-import { sideSpan } from "./network_sides.js";
 import { actsAsLeader } from "./scene.js";
-import { countText, drawLine, lineIn, roundedCount } from "./text_line.js";
+import { countText, drawLine, leastWidth, lineIn, roundedCount } from "./text_line.js";
 
-/** A narrower box has no space for a count beside the name of its partition. */
-const MIN_WIDTH_WITH_COUNT = 125;
+const BOX_PADDING = 4;
 
-/** @typedef {{scene: Scene, style: {narrow: boolean, labelled: boolean}, captions: boolean}} BoxGrid */
+/** @typedef {{scene: Scene, style: {narrow: boolean, labelled: boolean}}} BoxGrid */
 
 /** @param {ColumnGrid} grid @param {NodeArea & {broker: NodeFrame}} column */
-function drawBroker({ scene, style, inset }, column) {
+function drawBroker({ scene, inset }, column) {
   const { broker, name } = column;
   const pen = drawCard(scene, "broker", broker, column);
   const number = name.split(" ").pop();
-  const title = { text: nodeTitle(name), short: number, size: 18, bold: true };
-  /** @type {Spans[]} */
-  const lines = style.stateLine ? [[title], [stateSpan(broker)]] : [[title, !style.narrow && stateSpan(broker, true)]];
-  const role = !style.narrow && roleSpan(scene, broker);
-  lines.push([
-    broker.rack && { text: `rack ${broker.rack}`, short: broker.rack, size: 13, colour: "soft" },
-    role && { ...role, size: 12 }, sideSpan(scene, name),
-  ]);
-  lines.forEach((line, i) => drawLine(pen, lineIn(column, 17 + i * HEADER_LINE, inset), line, style.narrow));
+  const lines = [[{ text: nodeTitle(name), short: number, size: 16, bold: true }], ...brokerDetails(scene, broker)];
+  lines.forEach((line, i) => drawLine(pen, lineIn(column, 15 + i * HEADER_LINE, inset), line, true));
   return pen;
 }
 
@@ -40,7 +29,7 @@ const countSpan = (count, fact, colour = "warning") =>
 const unreadSpan = (scene, lane) => countSpan(scene.unread(lane), `unread ${lane}`);
 
 /** @param {BoxGrid} grid @param {number} lane @param {ReplicaFrame} replica @param {Area} cell @returns {Spans} */
-function boxSpans({ scene, style, captions }, lane, replica, cell) {
+function boxSpans({ scene, style }, lane, replica, cell) {
   const { leader, stale_leader: stale, diverged = 0 } = replica;
   const shared = scene.plan.isShared(lane);
   const label = { size: Math.min(15, cell.h * 0.44), bold: true, fact: `role ${lane}` };
@@ -55,11 +44,12 @@ function boxSpans({ scene, style, captions }, lane, replica, cell) {
     ];
   }
   if (!actsAsLeader(replica))
-    return [{ ...label, text: name }, { text: "no leader", short: "", size: 12, colour: "red", right: true }];
+    return [{ ...label, text: name }, { text: "no leader", short: "", size: 13, colour: "red", right: true }];
+  const title = { ...label, text: `${star} ${name}`.trim(), short: style.labelled ? star : undefined };
+  const count = !style.labelled && (leader ? unreadSpan(scene, lane) : countSpan(diverged, `diverged ${lane}`, "red"));
   return [
-    { ...label, text: `${star} ${name}`.trim(), short: style.labelled ? star : undefined },
-    !style.labelled && cell.w >= MIN_WIDTH_WITH_COUNT
-      && (leader ? unreadSpan(scene, lane) : !captions && countSpan(diverged, `diverged ${lane}`, "red")),
+    title,
+    count && { ...count, short: leastWidth([[title, count]]) < cell.w - 2 * BOX_PADDING ? count.short : "" },
   ];
 }
 
@@ -78,17 +68,8 @@ export function drawBox(grid, lane, replica, cell) {
   const dashes = actsAsLeader(replica) ? undefined : "4 4";
   pen.rect(cell, 7, `${colour}-tint`, { stroke: colour, "stroke-width": 1.4, "stroke-dasharray": dashes });
   const { narrow, labelled } = grid.style;
-  drawLine(pen, lineIn(cell, cell.h * 0.33, narrow ? 1 : 7), boxSpans(grid, lane, replica, cell), labelled);
+  drawLine(pen, lineIn(cell, cell.h * 0.33, narrow ? 1 : BOX_PADDING), boxSpans(grid, lane, replica, cell), labelled);
   return pen;
-}
-
-/** @param {ColumnGrid} grid @param {Pen} pen @param {number} lane @param {number} index */
-function drawCaption(grid, pen, lane, index) {
-  const { scene } = grid;
-  const { broker, name } = grid.columns[index];
-  const cell = grid.cell(lane, index);
-  const caption = tailSpan(scene, lane, name) || !grid.hasBox(lane, name) && replicaRole(scene, lane, broker);
-  drawLine(pen, lineIn(cell, cell.h + 13, 7), [caption && { ...caption, size: caption.bold ? 15 : 13, right: false }]);
 }
 
 /**
@@ -98,13 +79,13 @@ function drawCaption(grid, pen, lane, index) {
 function drawLaneLabel(grid, lane) {
   const { scene, area, left, right } = grid;
   const { label, fate = "" } = scene.plan.diagram.lanes[lane];
-  const place = { x: area.x + 10, y: grid.laneY(lane), w: left - area.x - 24 };
+  const place = { x: area.x + 8, y: grid.laneY(lane), w: left - area.x - 16 };
   const unread = unreadSpan(scene, lane);
   const details = !unread ? { text: fate, colour: "soft" }
-    : { ...unread, text: `${unread.text} ${scene.backlogWords()}`, short: `${unread.short} left`, right: false };
+    : { ...unread, text: scene.lagText(unread.text), short: scene.lagText(unread.short), right: false };
   drawLine(scene.background, { ...place, y: place.y - 13 }, [{ text: label, size: 13, bold: true }]);
   const pen = scene.background.group(`lane ${lane}`, { class: unread ? undefined : "spoiler" });
-  drawLine(pen, { ...place, y: place.y + 12 }, [{ ...details, size: 12 }]);
+  drawLine(pen, { ...place, y: place.y + 12 }, [{ ...details, size: 13 }]);
   if (!scene.plan.isShared(lane)) return;
   const band = { x: left - 4, y: grid.cellTop(lane) - 2, w: right - left + 8, h: grid.cellHeight + 4 };
   scene.cards.rect(band, 8, "blue", { "fill-opacity": 0.07, stroke: "pale-blue", "pointer-events": "none" });
@@ -122,13 +103,12 @@ export function drawColumns(scene, area, ports) {
       drawLog(scene, pen, grid.bar(lane, index), lane, replica);
       if (!scene.plan.isShared(lane) && column.name === markedBroker(scene, lane))
         drawOffsetMarks(scene, pen, grid.bar(lane, index), lane);
-      if (grid.captions) drawCaption(grid, card, lane, index);
     }
   });
   if (grid.style.labelled) for (const lane of scene.plan.lanes) drawLaneLabel(grid, lane);
-  if (grid.style.offsets) drawOffsetColumn(scene, { x: grid.right + 10, y: grid.columns[0].y }, l => grid.laneY(l));
+  if (grid.style.offsets) drawOffsetColumn(scene, grid.right + 6, lane => grid.laneY(lane));
   if (grid.style.narrow) {
-    const place = { x: area.x, y: grid.columns[0].y + 17, w: grid.left - area.x - 12 };
+    const place = { x: area.x, y: grid.columns[0].y + 15, w: grid.left - area.x - 12 };
     drawLine(scene.background, place, [{ text: "Brokers", colour: "soft", right: true }]);
   }
   drawColumnLinks(grid, ports);

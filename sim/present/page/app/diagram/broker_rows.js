@@ -1,25 +1,25 @@
 // Draws the brokers as rows, so that the logs of a partition have a common offset axis.
 import { sum } from "../model/state.js";
-import { pluralize } from "../model/text.js";
 import { bend, byReplica, drawLinks, drawToConsumer, onBend } from "./arrows.js";
 import { drawCard, isDown, nodeTitle, stateSpan } from "./cards.js";
 import { roleSpan } from "./control_plane.js";
 import { POINTER_HEIGHT, drawOffsetPointers, hasOffsets, markedBroker } from "./group_offsets.js";
-import { drawLog, drawLogMarks, offsetsPerBox } from "./log_bar.js";
+import { drawLog, drawLogMarks } from "./log_bar.js";
 import { drawRecordLog, recordLogHeight } from "./named_records.js";
 import { sideSpan } from "./network_sides.js";
 import { countText, drawLine, lineIn, textWidth } from "./text_line.js";
 
-const PADDING = 16, FETCH_MARGIN = 44, HEADER_HEIGHT = 32, FOOTER_HEIGHT = 28;
-const MIN_LABEL_WIDTH = 90, MAX_LABEL_WIDTH = 170;
-const MIN_LOG_HEIGHT = 24, MAX_LOG_GROWTH = 34, MIN_GAP = 10, MAX_GAP = 36, PORT_PITCH = 24;
+const PADDING = 8, FETCH_MARGIN = 40, HEADER_HEIGHT = 28, FOOTER_HEIGHT = 24;
+const MIN_LABEL_WIDTH = 104, MAX_LABEL_WIDTH = 170;
+const MIN_LOG_HEIGHT = 22, MAX_LOG_GROWTH = 34, MIN_GAP = 10, MAX_GAP = 36, PORT_PITCH = 24;
 /** A smaller gap between two cards has no space for an arrow. */
 const MIN_ARROW_GAP = 20;
-/** In the stacked diagram: the height of a further line of text, and the width that its lines cannot use. */
-const LINE_HEIGHT = 22, HEADER_INDENT = 132, FOOTER_INDENT = 76;
+/** The height of a further line of text, and the part of the cluster's width that its lines cannot use. */
+const LINE_HEIGHT = 22, HEADER_INDENT = 3 * PADDING + FETCH_MARGIN, FOOTER_INDENT = 2 * PADDING + 4;
+/** A follower that works has no text. */
 const FETCH_TEXTS = {
-  flow: "fetches", slow: "fetches slowly", idle: "fetches, nothing new", waits: "waits for a response",
-  rejected: "is rejected", broken: "cannot fetch",
+  flow: "", idle: "", slow: "fetches slowly", waits: "waits for a response", rejected: "is rejected",
+  broken: "cannot fetch",
 };
 
 /** @typedef {NodeArea & {broker: NodeFrame, logs: (Area & {lane: number})[]}} BrokerRow */
@@ -105,7 +105,7 @@ export function replicaRole(scene, lane, broker) {
 /** @param {Scene} scene @param {number} lane @param {string} broker @returns {Span | false} */
 export function tailSpan(scene, lane, broker) {
   const replica = scene.replica(lane, broker);
-  const style = { size: 18, bold: true, right: true };
+  const style = { size: 16, bold: true, right: true };
   if (!replica) return false;
   if (replica.diverged) {
     const text = `${countText(replica.diverged)} not on the leader`;
@@ -136,15 +136,15 @@ function drawReplica(scene, pen, broker, log) {
     const w = Math.min(MAX_LABEL_WIDTH, Math.max(MIN_LABEL_WIDTH, ...widths));
     const role = replicaRole(scene, lane, broker);
     drawLine(pen, { x, y: y + (role ? 14 : 29), w }, [{ text: laneLabel(plan, lane), bold: true }]);
-    drawLine(pen, { x, y: y + 35, w }, [role && { ...role, size: 12 }]);
+    drawLine(pen, { x, y: y + 35, w }, [role && { ...role, size: 13 }]);
     drawRecordLog(scene, pen, { ...log, x: x + w + PADDING, w: log.w - w - PADDING }, lane, replica);
   } else if (plan.pictures) {
     drawRecordLog(scene, pen, log, lane, replica);
   } else {
-    const countWidth = Math.max(64, textWidth(countText(plan.logScale()), 16));
+    const countWidth = textWidth(countText(plan.logScale()), 14) + 1;
     const below = offsetsHeight(scene, lane, broker.name);
     const bar = { x, y, w: log.w - countWidth - 10, h: (log.h - below) * 0.8 - 6 };
-    const end = { text: countText(replica.end), size: 16, right: true, fact: `end ${lane}` };
+    const end = { text: countText(replica.end), size: 14, right: true, fact: `end ${lane}` };
     drawLog(scene, pen, bar, lane, replica);
     drawLogMarks(scene, pen, bar, lane, replica);
     if (below) drawOffsetPointers(scene, pen, bar, lane, log.w);
@@ -157,7 +157,7 @@ function headerOf(scene, broker) {
   const { plan } = scene;
   const single = plan.inRows && plan.lanes.length === 1;
   return plan.linesOf([
-    { text: nodeTitle(broker.name), size: 19, bold: true },
+    { text: nodeTitle(broker.name), size: 17, bold: true },
     broker.rack && { text: `rack ${broker.rack}`, short: broker.rack, pill: "panel" },
     single && replicaRole(scene, plan.lanes[0], broker),
     stateSpan(broker), roleSpan(scene, broker), sideSpan(scene, broker.name),
@@ -198,8 +198,8 @@ function drawDirectFetch(scene, link, from, to, gap) {
   const head = { x, y: y + sign * (gap - 2), angle: sign * 90 };
   drawLinks(scene, [link], { d: `M${x} ${y}V${head.y}`, head, badge: { x, y: y + sign * gap / 3 }, vertical: true });
   const mutual = scene.linksOf("replicate", link.broker).some(other => other.broker === link.client);
-  if (mutual || scene.sideOf(from.name) !== scene.sideOf(to.name)) return;
   const short = FETCH_TEXTS[link.state];
+  if (!short || mutual || scene.sideOf(from.name) !== scene.sideOf(to.name)) return;
   const label = { text: `${link.client} ${short}`, short, colour: link.state === "broken" ? "red" : "soft" };
   drawLine(scene.background, { x: x + 28, y: y + sign * gap / 2, w: from.w - indent - 28 }, [label]);
 }
@@ -216,7 +216,7 @@ function drawFetch(scene, rows, link, index) {
   const sign = Math.sign(to.y - from.y);
   const [source, target] = [from, to].map(row => edgeOf(row, link.lane));
   const x = from.x + from.w;
-  const outer = x + 22 + index % 3 * 6;
+  const outer = x + 20 + index % 3 * 5;
   const head = { x: x + 2, y: target.y + target.h * (0.5 - sign * 0.15), angle: 180 };
   const d = `M${x} ${source.y + source.h * (0.5 + sign * 0.3)}H${outer - 10}q10 0 10 ${sign * 10}`
     + `V${head.y - sign * 10}q0 ${sign * 10} -10 ${sign * 10}H${head.x}`;
@@ -252,15 +252,13 @@ function footerOf(scene, lane) {
   const { replicas, watermark, unstable, leaderless, under_min_isr: underMinIsr } = scene.frame.lanes[lane];
   const start = replicas.find(replica => replica.leader)?.start;
   const plain = { size: 14, colour: "soft" };
-  const offset = { size: 12, pill: "card", right: true };
+  const offset = { size: 13, pill: "card", right: true };
   const marked = !plan.pictures && watermark !== null;
-  const unit = offsetsPerBox(plan.logScale());
   return plan.linesOf([
     { text: laneLabel(plan, lane), bold: true },
     !replicas.length && { text: "does not exist", ...plain },
     leaderless ? { text: "no leader", pill: "red", colour: "card" }
       : underMinIsr && { text: "below min.insync.replicas", short: "below min ISR", pill: "amber", colour: "on-amber" },
-    !plan.pictures && replicas.length && { text: `1 box = ${pluralize(unit, "offset")}`, short: "", ...plain },
     marked && start && { text: `log start ${countText(start)}`, ...offset, colour: "soft" },
     marked && unstable && { text: `last stable offset ${countText(watermark - unstable)}`, ...offset, colour: "blue" },
     marked && { text: `▲ high watermark ${countText(watermark)}`, fact: `watermark ${lane}`, ...plain, right: true },

@@ -42,7 +42,7 @@ function drawTile(scene, card, lane, replica, tile) {
   const { plan, frame } = scene;
   const shared = plan.isShared(lane);
   const hasBox = actsAsLeader(replica) || !shared && !frame.lanes[lane].replicas.some(actsAsLeader);
-  const pen = hasBox ? drawBox({ scene, style: BOX_STYLE, captions: false }, lane, replica, tile) : card;
+  const pen = hasBox ? drawBox({ scene, style: BOX_STYLE }, lane, replica, tile) : card;
   if (!hasBox || shared) {
     const label = { text: plan.diagram.lanes[lane].label, size: LABEL_SIZE, colour: "soft", right: shared };
     const place = lineIn(tile, 14, 7);

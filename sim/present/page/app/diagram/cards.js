@@ -4,7 +4,7 @@ import { joinWithAnd, stateLabel } from "../model/text.js";
 const INACTIVE = new Set(["starting", "not started", "stopped", "exited", "failed over"]);
 const FAILED = new Set(["crashed", "halted", "without power", "frozen"]);
 /** @type {Record<string, string>} */
-const SHORT_STATES = { "partly cut off": "link cut", "bad link": "bad link" };
+const SHORT_STATES = { "partly cut off": "link cut", "without power": "no power" };
 const DISK_STATES = new Set(["failed disk", "full disk"]), OFFLINE_DIR = "log directory offline";
 const MAX_LISTED_NAMES = 4;
 
@@ -65,9 +65,10 @@ export function drawCard(scene, kind, machine, area) {
   const pen = scene.cards.group(`${kind} ${machine.name}`, { "data-card": kind, "data-name": machine.name });
   const isClient = kind === "producer" || kind === "member";
   scene.offer(pen, { kind, name: machine.name }, isClient ? `${kind} ${machine.name}` : machine.name);
-  pen.rect(area, 10, FAILED.has(machine.state) ? "red-tint" : isDown(machine) ? "panel" : "card", {
-    stroke: machine.state === "running" ? "line" : stateColour(machine),
-    "stroke-width": isFaulty(machine) ? 2 : 1.2,
+  const separated = scene.sideOf(machine.name) > 0;
+  pen.rect(area, 8, FAILED.has(machine.state) ? "red-tint" : isDown(machine) ? "panel" : "card", {
+    stroke: machine.state !== "running" ? stateColour(machine) : separated ? "red" : "line",
+    "stroke-width": isFaulty(machine) || separated ? 2 : 1.2,
     "stroke-dasharray": isDown(machine) ? "7 5" : undefined,
   });
   return pen;

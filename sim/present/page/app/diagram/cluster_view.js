@@ -3,7 +3,7 @@ import { svg } from "../common/dom.js";
 import { drawColumns } from "./broker_columns.js";
 import { drawRows, rowsHeight } from "./broker_rows.js";
 import { drawTiles, tilesHeight } from "./broker_tiles.js";
-import { columnStyle, columnsHeight } from "./column_grid.js";
+import { columnsHeight } from "./column_grid.js";
 import { controlPlaneHeight, drawControlPlane } from "./control_plane.js";
 import { drawLegend } from "./diagram_legend.js";
 import { drawNotes, notesHeight } from "./diagram_notes.js";
@@ -11,36 +11,40 @@ import { drawGroups, groupsHeight } from "./group_cards.js";
 import { definePatterns } from "./log_bar.js";
 import { animateRecords, drawnRecords } from "./named_records.js";
 import { drawSides } from "./network_sides.js";
+import { drawOrderExample, exampleHeight } from "./order_example.js";
 import { actionOf, render } from "./pen.js";
-import { MARGIN, Plan, WIDTH } from "./plan.js";
+import { Plan } from "./plan.js";
 import { drawProducers, producersHeight } from "./producer_cards.js";
 import { drawReceived, receivedHeight } from "./received_records.js";
 import { Scene } from "./scene.js";
 import { drawSettingButtons, settingButtonsHeight } from "./setting_buttons.js";
+import { spread } from "./spread.js";
 import { drawStackLinks } from "./stack_links.js";
 import { FONT, drawLine, lineIn } from "./text_line.js";
 
-const HEIGHT = 484, TOP = 2, LEGEND_HEIGHT = 34;
-const CLUSTER_LEFT = 362, CLUSTER_RIGHT = 988, EXTRA_WIDTH = 34;
-/** A longer log of named records gets a wider cluster. */
-const FEW_RECORDS = 6;
-const BACK_BUTTON = { x: 218, y: TOP, w: 106, h: 22 };
+/** The diagram has this height, unless a run needs more. It includes one line of the legend. */
+const HEIGHT = 356, TOP = 2, LEGEND_HEIGHT = 22;
+/** A vertical scroll bar must not make the diagram scroll sideways. */
+const SCROLL_BAR = 16;
+const BACK_BUTTON = { y: TOP, w: 110, h: 24 };
 /** The gap between the stacked parts, and the space for the arrow between two of their brokers. */
 const STACK_GAP = 14, FETCH_SPACE = 24;
 let instances = 0;
+
+/** @param {Plan} plan */
+const backHeight = plan => plan.opened ? BACK_BUTTON.h + 4 : 0;
 
 /**
  * The panel of the brokers and controllers. It grows if a run needs more space.
  * @param {Plan} plan @returns {Area}
  */
 function clusterArea(plan) {
-  const crowded = plan.inRows ? plan.pictures && plan.logScale() > FEW_RECORDS : columnStyle(plan).wide;
-  const x = !crowded ? CLUSTER_LEFT : plan.producers.length || plan.opened ? CLUSTER_LEFT - EXTRA_WIDTH : MARGIN;
-  const right = !crowded ? CLUSTER_RIGHT : plan.groups.length ? CLUSTER_RIGHT + EXTRA_WIDTH : WIDTH - MARGIN;
   const machines = settingButtonsHeight(plan) + controlPlaneHeight(plan)
     + (plan.inRows ? rowsHeight(plan) : columnsHeight(plan));
-  const usual = HEIGHT - TOP - LEGEND_HEIGHT - notesHeight(plan) - receivedHeight(plan);
-  return { x, y: TOP, w: right - x, h: Math.max(usual, machines, producersHeight(plan), groupsHeight(plan)) };
+  const back = plan.producers.length ? 0 : backHeight(plan);
+  const usual = HEIGHT - TOP - back - LEGEND_HEIGHT - notesHeight(plan) - receivedHeight(plan) - exampleHeight(plan);
+  const producers = producersHeight(plan) + backHeight(plan);
+  return { ...plan.places.cluster, y: TOP + back, h: Math.max(usual, machines, producers, groupsHeight(plan)) };
 }
 
 /**
@@ -51,7 +55,8 @@ function layOut(plan) {
   const { stack } = plan;
   if (!stack) {
     const cluster = clusterArea(plan);
-    return { producers: cluster, cluster, groups: cluster, back: BACK_BUTTON };
+    const producers = { y: cluster.y + backHeight(plan), h: cluster.h - backHeight(plan) };
+    return { producers, cluster, groups: cluster, back: { ...BACK_BUTTON, x: plan.places.producers.x } };
   }
   const producers = { y: TOP, h: plan.producers.length && producersHeight(plan) };
   const back = { ...BACK_BUTTON, x: stack.cards.x, y: TOP + producers.h + STACK_GAP, w: 130, h: 30 };
@@ -87,7 +92,7 @@ function drawScene(scene) {
   const { plan } = scene;
   const { producers, cluster, groups, back } = layOut(plan);
   definePatterns(scene);
-  scene.background.rect(cluster, 16, "panel");
+  scene.background.rect(cluster, 12, "panel");
   const ports = { producers: drawProducers(scene, producers), ...drawGroups(scene, groups) };
   const machines = drawSettingButtons(scene, cluster);
   const controllers = drawControlPlane(scene, machines);
@@ -95,12 +100,12 @@ function drawScene(scene) {
   drawSides(scene, [controllers, ...drawBrokers(scene, below, ports)]);
   if (plan.opened) drawBackButton(scene, back);
   drawReceived(scene, groups.y + groups.h);
-  const bottom = groups.y + groups.h + receivedHeight(plan);
+  drawOrderExample(scene, groups.y + groups.h + receivedHeight(plan));
+  const bottom = groups.y + groups.h + receivedHeight(plan) + exampleHeight(plan);
   const notes = drawNotes(scene, bottom + 4);
   // The stacked diagram keeps its scale at any height, so it reserves no space for the notes of other frames.
-  const legend = bottom + (plan.stack ? notes : notesHeight(plan));
-  const legendHeight = drawLegend(scene, legend + LEGEND_HEIGHT / 2 + 1);
-  return legend + (plan.stack ? legendHeight + STACK_GAP : LEGEND_HEIGHT);
+  const legend = bottom + (plan.stack ? notes : notesHeight(plan)) + 4;
+  return Math.ceil(legend + drawLegend(scene, legend) + (plan.stack ? STACK_GAP : 0));
 }
 
 export class ClusterView {
@@ -110,12 +115,13 @@ export class ClusterView {
     this.onPick = options.onPick;
     /** @type {DiagramChoice} */
     this.choice = options.choice ?? {};
-    this.makePlan = () => new Plan(run, diagram, options, this.choice, id);
+    const available = root.offsetWidth - SCROLL_BAR;
+    this.makePlan = () => new Plan(run, diagram, options, this.choice, id, plan => spread(plan, available));
     this.plan = this.makePlan();
     /** @type {{frame: Frame, t: number, picture?: number} | null} */
     this.shown = null;
     this.svg = /** @type {SVGSVGElement} */ (svg(root, "svg", {
-      class: "cluster-view", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "group", "aria-label": "Cluster diagram",
+      class: "cluster-view", role: "group", "aria-label": "Cluster diagram",
       "font-family": FONT, "text-rendering": "geometricPrecision",
       "stroke-linecap": "round", "stroke-linejoin": "round",
     }));
@@ -140,7 +146,9 @@ export class ClusterView {
     if (!this.shown) return;
     const focused = this.svg.contains(document.activeElement) ? document.activeElement : null;
     const scene = new Scene(this.plan, this.shown.frame, this.shown.t);
-    this.svg.setAttribute("viewBox", `0 0 ${this.plan.width} ${drawScene(scene)}`);
+    const height = drawScene(scene);
+    this.svg.setAttribute("viewBox", `0 0 ${this.plan.width} ${height}`);
+    this.svg.style.cssText = `--width: ${this.plan.width}px; --height: ${height}px`;
     render(this.svg, scene.root.shape.children);
     if (!focused || focused === document.activeElement) return;
     const next = focused.isConnected ? focused : this.svg.querySelector(successor);

@@ -1,29 +1,59 @@
 // The geometry of the view with a column for each broker and a lane for each partition.
-import { OFFSET_COLUMN_WIDTH, hasOffsets } from "./group_offsets.js";
-import { hasNamedSides } from "./network_sides.js";
+import { stateSpan } from "./cards.js";
+import { roleSpan } from "./control_plane.js";
+import { offsetColumnWidth } from "./group_offsets.js";
+import { hasNamedSides, sideSpan } from "./network_sides.js";
 import { actsAsLeader } from "./scene.js";
+import { leastWidth } from "./text_line.js";
 
 export const HEADER_LINE = 21;
-const PADDING = 16, TOP_GAP = 16, BOTTOM_GAP = 10, LABELS_WIDTH = 128, LONG_LABELS_WIDTH = 190;
+const PADDING = 8, TOP_GAP = 12, BOTTOM_GAP = 8, COLUMN_GAP = 8, INSET = 4, MIN_COLUMN_WIDTH = 42;
+const LABELS_WIDTH = 128, LONG_LABELS_WIDTH = 190;
 /** A longer name of a partition does not fit into the box of its leader. */
 const MAX_NAME_IN_BOX = 17;
-const MIN_PITCH = 37, MAX_PITCH = 124, MIN_CAPTION_PITCH = 88, USUAL_CELL_HEIGHT = 42, CELL_GAP = 8;
-/** With more brokers, the state needs its own line, then the lanes need labels, and then the state has no space. */
-const MAX_WIDE_COLUMNS = 3, MAX_UNLABELLED_COLUMNS = 5, MAX_COLUMNS_WITH_STATE = 6;
+/** Longer details of a broker are cut. */
+const MAX_DETAILS_WIDTH = 130;
+const MIN_PITCH = 40, MAX_PITCH = 124, USUAL_CELL_HEIGHT = 42, CELL_GAP = 8;
+/** With more brokers, the lanes need labels, and then the state has no space. */
+const MAX_UNLABELLED_COLUMNS = 5, MAX_COLUMNS_WITH_STATE = 6;
 
 /** @param {Plan} plan */
 export function columnStyle(plan) {
   const count = plan.most("brokers", scene => scene.brokers().length);
   const narrow = count > MAX_COLUMNS_WITH_STATE;
-  const stateLine = count > MAX_WIDE_COLUMNS && !narrow;
+  const stateLine = !narrow && plan.most("state", ({ frame }) => frame.brokers.some(broker => stateSpan(broker)));
   const detailLine = plan.most("broker details", ({ frame }) =>
     hasNamedSides(frame) || frame.brokers.some(broker => broker.rack || broker.role && !narrow));
   const longNames = count <= MAX_UNLABELLED_COLUMNS
     && plan.diagram.lanes.some(lane => lane.label.length > MAX_NAME_IN_BOX);
   const labelled = longNames || count > MAX_UNLABELLED_COLUMNS || plan.lanes.some(lane => plan.isShared(lane));
-  const header = HEADER_LINE * (1.5 + Number(stateLine) + detailLine);
-  const offsets = plan.lanes.some(lane => hasOffsets(plan, lane));
-  return { count, narrow, stateLine, labelled, longNames, header, offsets, wide: labelled || stateLine || offsets };
+  const header = HEADER_LINE * (1.3 + Number(stateLine) + detailLine);
+  const labels = longNames ? LONG_LABELS_WIDTH : labelled ? LABELS_WIDTH : 0;
+  return { count, narrow, stateLine, labelled, labels, header, offsets: offsetColumnWidth(plan) };
+}
+
+/**
+ * The lines of a broker's card below its name.
+ * @param {Scene} scene @param {NodeFrame} broker @returns {Spans[]}
+ */
+export function brokerDetails(scene, broker) {
+  const { stateLine, narrow } = columnStyle(scene.plan);
+  const rack = broker.rack && { text: `rack ${broker.rack}`, short: broker.rack, size: 13, colour: "soft" };
+  const details = [rack, !narrow && roleSpan(scene, broker), sideSpan(scene, broker.name)];
+  return stateLine ? [[stateSpan(broker)], details] : [details];
+}
+
+/**
+ * The least width of the cluster.
+ * @param {Plan} plan
+ */
+export function columnsWidth(plan) {
+  const { count, labelled, labels, offsets } = columnStyle(plan);
+  const names = labelled ? [] : plan.diagram.lanes.map(({ label }) => [{ text: `★ ${label}`, bold: true }]);
+  const details = plan.most("column width", scene =>
+    leastWidth(scene.brokers().flatMap(broker => brokerDetails(scene, broker))));
+  const column = Math.max(MIN_COLUMN_WIDTH, Math.min(MAX_DETAILS_WIDTH, details), leastWidth(names) + 2 * INSET);
+  return 2 * PADDING + labels + count * (column + 2 * INSET + COLUMN_GAP) - COLUMN_GAP + offsets;
 }
 
 /** @param {Plan} plan */
@@ -35,22 +65,19 @@ export class ColumnGrid {
     this.scene = scene;
     this.area = area;
     this.style = columnStyle(scene.plan);
-    const { count, narrow, labelled, longNames, header, offsets } = this.style;
-    const gap = narrow ? 7 : count > MAX_WIDE_COLUMNS ? 10 : 16;
-    this.inset = narrow ? 4 : count > MAX_WIDE_COLUMNS || labelled ? 7 : 11;
-    this.left = area.x + PADDING + (longNames ? LONG_LABELS_WIDTH : labelled ? LABELS_WIDTH : 0);
-    this.right = area.x + area.w - PADDING - (offsets ? OFFSET_COLUMN_WIDTH : 0);
-    const step = (this.right - this.left + gap) / count;
+    const { count, labels, header, offsets } = this.style;
+    this.inset = INSET;
+    this.left = area.x + PADDING + labels;
+    this.right = area.x + area.w - PADDING - offsets;
+    const step = (this.right - this.left + COLUMN_GAP) / count;
     const h = area.h - TOP_GAP - BOTTOM_GAP;
     this.columns = scene.brokers().map((broker, i) =>
-      ({ name: broker.name, broker, x: this.left + i * step, y: area.y + TOP_GAP, w: step - gap, h }));
+      ({ name: broker.name, broker, x: this.left + i * step, y: area.y + TOP_GAP, w: step - COLUMN_GAP, h }));
     const lanes = scene.plan.lanes.length;
     this.pitch = Math.min(MAX_PITCH, (h - header) / lanes);
     this.cellHeight = Math.min(Math.max(USUAL_CELL_HEIGHT, this.pitch * 0.42), this.pitch - CELL_GAP);
     /** The distance above a lane's boxes at which an arrow passes them. */
     this.bypass = Math.max(CELL_GAP / 2, (this.pitch - this.cellHeight) / 5);
-    /** Whether there is space for a line of text below each replica. */
-    this.captions = !labelled && this.pitch >= MIN_CAPTION_PITCH;
     this.top = area.y + TOP_GAP + header + (h - header - lanes * this.pitch) / 2;
   }
 
@@ -81,7 +108,7 @@ export class ColumnGrid {
   /** @param {number} lane @param {number} index @returns {Area} */
   bar(lane, index) {
     const { x, y, w, h } = this.cell(lane, index);
-    const inset = this.style.narrow ? 3 : 7;
+    const inset = this.style.narrow ? 3 : 6;
     return { x: x + inset, y: y + h * 0.64, w: w - 2 * inset, h: h * 0.23 };
   }
 

@@ -64,7 +64,7 @@ function drawProduceLinks(grid, ports) {
   }
   for (const links of byReplica(ports.map(port => port.link))) {
     const { x, y, level } = approach(grid, links[0]);
-    const turn = { x: x - 3 * grid.inset - 4, y: level };
+    const turn = { x: x - 3 * grid.inset - 8, y: level };
     const d = `M${start} ${level}H${Math.max(area.x, turn.x)}${bend(turn, { x: x - 10, y })}h8`;
     drawLinks(scene, links, { d, head: { x: x - 2, y }, weight }, !bundled);
   }

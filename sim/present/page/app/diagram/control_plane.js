@@ -1,11 +1,11 @@
 // Draws the controllers or ZooKeeper, at the top of the cluster.
 import { drawCard, isDown, nameList, nodeTitle, silenceText, stateSpan } from "./cards.js";
 import { sideSpan } from "./network_sides.js";
-import { drawLine, lineIn } from "./text_line.js";
+import { drawLine, leastWidth, lineIn } from "./text_line.js";
 
-const TOP = 10, SINGLE_WIDTH = 520, SINGLE_HEIGHT = 36, STATUS_HEIGHT = 28, VOTER_HEIGHT = 44, VOTER_GAP = 14;
-/** The stacked diagram has a second line for the status, and smaller gaps. */
-const STATUS_LINE = 20, STACKED_VOTER_GAP = 8;
+const TOP = 6, PADDING = 8, SINGLE_HEIGHT = 28, STATUS_HEIGHT = 26, VOTER_HEIGHT = 46, VOTER_GAP = 8;
+/** The stacked diagram has a second line for the status. */
+const STATUS_LINE = 20;
 /** @type {Record<string, Span>} */
 const ROLES = {
   active: { text: "active controller", short: "controller", pill: "ink", colour: "card" },
@@ -50,37 +50,59 @@ function statusSpan({ brokers, controllers }) {
   }
   if (leaderless) return { ...style, text: "no active controller" };
   if (fenced.length) return { ...style, text: `${zookeeper ? "has no session of" : "has fenced"} ${nameList(fenced)}` };
-  return { text: zookeeper ? "" : "no broker is fenced", colour: "soft", right: true };
+  return { text: "" };
 }
 
-/** @param {Scene} scene @param {Pen} pen @param {Spot & {w: number}} place @param {Spans} title */
-function drawHeading({ plan, frame }, pen, place, title) {
-  const status = statusSpan(frame);
+/** @param {Scene} scene @param {Pen} pen @param {Spot & {w: number}} place */
+function drawHeading(scene, pen, place) {
+  const { plan } = scene, title = titleOf(scene), status = statusSpan(scene.frame);
   drawLine(pen, place, plan.stack ? title : [...title, status]);
   if (plan.stack) drawLine(pen, { ...place, y: place.y + STATUS_LINE }, [{ ...status, right: false }]);
 }
 
+/** @param {Scene} scene @returns {Spans} */
+function titleOf(scene) {
+  const { controllers } = scene.frame, [node] = controllers;
+  if (controllers.length === 1) {
+    const title = { text: isZooKeeper(node) ? "ZooKeeper" : "Controller", size: 16, bold: true };
+    return [title, stateSpan(node), sideSpan(scene, node.name)];
+  }
+  const [text, short] = controllers.some(isZooKeeper) ? ["ZooKeeper ensemble", "ZooKeeper"]
+    : ["Controller quorum", "Controllers"];
+  return [{ text, short, bold: true }, !node && { text: "on the brokers", short: "", colour: "soft" }];
+}
+
+/** @param {Scene} scene @param {NodeFrame} node @returns {Spans[]} */
+function voterLines(scene, node) {
+  const state = stateSpan(node);
+  return [
+    [{ text: nodeTitle(node.name), short: node.name.split(" ").pop(), bold: true }, sideSpan(scene, node.name)],
+    [node.role && !isDown(node) && { ...ROLES[node.role], text: node.role, short: undefined, size: 13 }, state],
+  ];
+}
+
+/** @param {Plan} plan */
+export const controlPlaneWidth = plan => controlPlaneHeight(plan) && plan.most("control plane width", scene => {
+  const { controllers } = scene.frame;
+  const voter = leastWidth(controllers.flatMap(node => voterLines(scene, node))) + PADDING + VOTER_GAP;
+  const heading = leastWidth([[...titleOf(scene), statusSpan(scene.frame)]]) + 2 * PADDING;
+  return 2 * PADDING + Math.max(heading, controllers.length * voter);
+});
+
 /** @param {Scene} scene @param {NodeFrame} node @param {Area} cluster */
 function drawSingle(scene, node, cluster) {
-  const column = scene.plan.stack?.cards ?? { x: cluster.x + (cluster.w - SINGLE_WIDTH) / 2, w: SINGLE_WIDTH };
-  const area = { ...column, y: cluster.y + TOP, h: controlPlaneHeight(scene.plan) - TOP };
-  drawHeading(scene, drawCard(scene, "controller", node, area), lineIn(area, SINGLE_HEIGHT / 2, 16), [
-    { text: isZooKeeper(node) ? "ZooKeeper" : "Controller", size: 18, bold: true },
-    stateSpan(node), sideSpan(scene, node.name),
-  ]);
+  const { x, w } = scene.plan.stack?.cards ?? lineIn(cluster, 0, PADDING);
+  const area = { x, w, y: cluster.y + TOP, h: controlPlaneHeight(scene.plan) - TOP };
+  drawHeading(scene, drawCard(scene, "controller", node, area), lineIn(area, SINGLE_HEIGHT / 2, PADDING));
   return { ...area, name: node.name };
 }
 
 /** @param {Scene} scene @param {NodeFrame} node @param {Area} area */
 function drawVoter(scene, node, area) {
   const pen = drawCard(scene, "controller", node, area);
-  const state = stateSpan(node);
-  const title = { text: nodeTitle(node.name), short: node.name.split(" ").pop(), bold: true };
-  drawLine(pen, lineIn(area, state || node.role ? 12 : area.h / 2, 6), [title, sideSpan(scene, node.name)], true);
-  drawLine(pen, lineIn(area, 31, 6), [
-    node.role && !isDown(node) && { ...ROLES[node.role], text: node.role, short: undefined, size: 12 },
-    state && { ...state, size: 12 },
-  ], true);
+  const [title, details] = voterLines(scene, node);
+  drawLine(pen, lineIn(area, details.some(Boolean) ? 12 : area.h / 2, PADDING / 2), title, true);
+  drawLine(pen, lineIn(area, 33, PADDING / 2), details, true);
   return { ...area, name: node.name };
 }
 
@@ -89,13 +111,9 @@ export function drawControlPlane(scene, cluster) {
   const { controllers } = scene.frame;
   if (!controlPlaneHeight(scene.plan)) return [];
   if (controllers.length === 1) return [drawSingle(scene, controllers[0], cluster)];
-  const line = lineIn(cluster, STATUS_HEIGHT / 2 + 1, 16);
-  drawHeading(scene, scene.background, line, [
-    { text: controllers.some(isZooKeeper) ? "ZooKeeper ensemble" : "Controller quorum", bold: true },
-    !controllers.length && { text: "on the brokers", short: "", colour: "soft" },
-  ]);
-  const gap = scene.plan.stack ? STACKED_VOTER_GAP : VOTER_GAP;
-  const pitch = (line.w + gap) / controllers.length;
-  const size = { y: cluster.y + controlPlaneHeight(scene.plan) - VOTER_HEIGHT, w: pitch - gap, h: VOTER_HEIGHT };
+  const line = lineIn(cluster, STATUS_HEIGHT / 2 + 1, PADDING);
+  drawHeading(scene, scene.background, line);
+  const pitch = (line.w + VOTER_GAP) / controllers.length;
+  const size = { y: cluster.y + controlPlaneHeight(scene.plan) - VOTER_HEIGHT, w: pitch - VOTER_GAP, h: VOTER_HEIGHT };
   return controllers.map((node, i) => drawVoter(scene, node, { x: line.x + i * pitch, ...size }));
 }

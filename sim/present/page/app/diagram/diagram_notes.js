@@ -7,7 +7,7 @@ import { hasNamedSides, sideName } from "./network_sides.js";
 import { MARGIN } from "./plan.js";
 import { drawLine, lineWidth, textWidth, wrap } from "./text_line.js";
 
-const LINE_HEIGHT = 18, SIZE = 14, SCALE = 0.9, MAX_CUT_NOTES = 4;
+const LINE_HEIGHT = 18, SIZE = 13, MAX_CUT_NOTES = 4;
 
 /** @param {Plan} plan @returns {Column} */
 const columnOf = plan => plan.stack?.trunks ?? { x: MARGIN, w: plan.width - 2 * MARGIN };
@@ -15,12 +15,17 @@ const columnOf = plan => plan.stack?.trunks ?? { x: MARGIN, w: plan.width - 2 * 
 /** @param {{name: string}[]} items */
 const namesOf = items => nameList(items.map(item => item.name));
 
-/** @param {Frame} frame */
-function sideNotes(frame) {
-  const sides = frame.sides || [];
+/**
+ * The cards show the sides, unless a broker is not drawn.
+ * @param {Scene} scene
+ */
+function sideNotes(scene) {
+  const { frame } = scene;
+  const sides = scene.brokers().length < frame.brokers.length && frame.sides || [];
+  if (!sides.length) return [];
   const smaller = sides.map((side, i) => `${sideName(i)} has ${nameList(side)}`).slice(1);
   if (hasNamedSides(frame)) return [`Network partition: ${smaller.join("; ")}; ${sideName(0)} has the rest.`];
-  return sides.length > 1 ? [`Isolated from the rest of the cluster: ${nameList(sides.slice(1).flat())}.`] : [];
+  return [`Isolated from the rest of the cluster: ${nameList(sides.slice(1).flat())}.`];
 }
 
 /**
@@ -82,7 +87,7 @@ function noteLines(scene) {
   const brokers = frame.brokers.filter(broker => !drawn.includes(broker));
   const groups = frame.groups.filter(group => !plan.groups.includes(group.name));
   const byColour = {
-    red: [sideNotes(frame), cutNotes(frame), rejectionNotes(scene), laneNotes(scene, "leaderless", "No leader")].flat(),
+    red: [sideNotes(scene), cutNotes(frame), rejectionNotes(scene), laneNotes(scene, "leaderless", "No leader")].flat(),
     warning: laneNotes(scene, "under_min_isr", "Below min.insync.replicas"),
     ink: brokerNotes(!plan.inRows && !plan.stack && columnStyle(plan).narrow ? frame.brokers
       : frame.brokers.filter(broker => !drawn.includes(broker) || broker.offline_dir)),
@@ -95,10 +100,10 @@ function noteLines(scene) {
   };
   const { w } = columnOf(plan);
   const linesOf = (/** @type {string} */ text) =>
-    wrap(text.split(" "), word => textWidth(`${word} `, SIZE * SCALE), w).map(words => words.join(" "));
+    wrap(text.split(" "), word => textWidth(`${word} `, SIZE), w).map(words => words.join(" "));
   const notes = Object.entries(byColour).flatMap(([colour, texts]) =>
     texts.flatMap(text => text ? linesOf(text) : []).map(text => ({ text, colour, size: SIZE, fact: "note" })));
-  return wrap(notes, note => lineWidth([note], SCALE), w);
+  return wrap(notes, note => lineWidth([note]) + 8, w);
 }
 
 /** @param {Plan} plan */

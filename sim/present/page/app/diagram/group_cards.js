@@ -2,23 +2,21 @@
 import { sum } from "../model/state.js";
 import { pluralize } from "../model/text.js";
 import { drawCard, isDown, isFaulty, portsOf, silenceText, stateSpan, unique } from "./cards.js";
-import { drawRecordLists, recordListsHeight } from "./named_records.js";
-import { MARGIN, WIDTH } from "./plan.js";
+import { drawRecordLists, recordListsHeight, recordListsWidth } from "./named_records.js";
 import { rejectionSpan } from "./producer_cards.js";
-import { recordsAtGroup } from "./received_records.js";
+import { marksLateProcessing, receivedList, recordsAtGroup } from "./received_records.js";
 import { isBlocked } from "./scene.js";
 import { drawSettingButton } from "./setting_buttons.js";
-import { countText, drawLine, lineIn } from "./text_line.js";
+import { countText, drawLine, leastWidth, lineIn } from "./text_line.js";
 
-const PANEL_WIDTH = 240, LEFT = WIDTH - MARGIN - PANEL_WIDTH;
-const HEADER_HEIGHT = 36, LINE_HEIGHT = 20, PANEL_GAP = 8, CARD_GAP = 6, INSET = 8, SWAP_WIDTH = 28, PORT_PITCH = 44;
+const HEADER_HEIGHT = 34, LINE_HEIGHT = 19, PANEL_GAP = 6, CARD_GAP = 4, INSET = 5, SWAP_WIDTH = 28, PORT_PITCH = 44;
 /** The distance between member cards with one line, with two lines, and with all lines. */
-const SMALL_PITCH = 33, MIN_PITCH = 50, MAX_PITCH = 104;
-const MAX_SMALL_CARDS = 3, MAX_LIST_LENGTH = 20, MAX_LARGE_NAME = 12;
+const SMALL_PITCH = 30, MIN_PITCH = 47, MAX_PITCH = 72;
+const TEXT_PADDING = 8, MAX_SMALL_CARDS = 3, MAX_LIST_LENGTH = 20, MAX_LARGE_NAME = 12;
 const TITLES = { classic: "Group", consumer: "Group", share: "Share group", manual: "Consumer" };
 /** @type {["late" | "redelivered" | "skipped" | "never_processed", string][]} */
 const COUNTS = [
-  ["late", "late (out of key order)"], ["redelivered", "redelivered"], ["skipped", "skipped"],
+  ["late", "out of key order"], ["redelivered", "redelivered"], ["skipped", "skipped"],
   ["never_processed", "never processed"],
 ];
 
@@ -48,8 +46,7 @@ function statusSpans(scene, group, member) {
   const links = scene.linksOf("consume", member.name, scene.frame.links);
   const receives = links.some(link => link.state === "flow" || link.state === "slow");
   const warning = { colour: "warning", bold: true };
-  const text = `${countText(unread)} ${scene.backlogWords(group)}`;
-  const count = { text, short: `${countText(unread)} left`, fact: "unread" };
+  const count = { text: scene.lagText(countText(unread), group), fact: "unread" };
   /** @type {Spans} */
   const candidates = [
     removed && { text: "removed from the group", short: "removed", colour: "red", bold: true },
@@ -63,24 +60,26 @@ function statusSpans(scene, group, member) {
   const problems = candidates.flatMap(span => span ? [span] : []);
   if (problems.length || isDown(member) || !member.owns.length) return problems;
   if (links.some(isBlocked)) return [{ text: receives ? "gets only some" : "gets nothing", ...warning }];
-  if (receives) return [{ text: "receives records", short: "reads", colour: "soft" }];
-  return unread ? [{ ...count, colour: "soft" }] : [];
+  return unread && !receives ? [{ ...count, colour: "soft" }] : [];
+}
+
+/** @param {Scene} scene @param {GroupFrame} group @param {MemberFrame} member @param {number} lineCount */
+function memberLines(scene, group, member, lineCount) {
+  const short = member.name.replace(`${group.name}/`, "member ");
+  const name = { text: member.name, short: short.length < member.name.length ? short : undefined, bold: true };
+  const state = stateSpan(member, true);
+  const owns = ownershipSpan(scene, group, member);
+  const status = statusSpans(scene, group, member);
+  const brief = status[0] && { ...status[0], size: 14, right: true };
+  if (lineCount === 1) return [[name, state || brief]];
+  if (lineCount === 2) return [[name, state], [{ ...owns, size: 14 }, brief]];
+  return [[name, state], ...[owns, ...status].filter(span => span.text).map(span => [span])].slice(0, lineCount);
 }
 
 /** @param {Scene} scene @param {GroupFrame} group @param {MemberFrame} member @param {Area} area */
 function drawMember(scene, group, member, area) {
   const pen = drawCard(scene, "member", member, area);
-  const lineCount = Math.floor((area.h - 4) / LINE_HEIGHT);
-  const short = member.name.replace(`${group.name}/`, "member ");
-  const name = { text: member.name, short, size: lineCount > 2 ? 18 : 15, bold: true };
-  const state = stateSpan(member, true);
-  const owns = ownershipSpan(scene, group, member);
-  const status = statusSpans(scene, group, member);
-  const brief = status[0] && { ...status[0], size: 14, right: true };
-  /** @type {Spans[]} */
-  let lines = [[name, state], ...[owns, ...status].filter(span => span.text).map(span => [span])].slice(0, lineCount);
-  if (lineCount === 2) lines = [[name, state], [{ ...owns, size: 14 }, brief]];
-  if (lineCount === 1) lines = [[name, state || brief]];
+  const lines = memberLines(scene, group, member, Math.floor((area.h - 4) / LINE_HEIGHT));
   const pitch = Math.min(LINE_HEIGHT + 3, (area.h - 6) / lines.length);
   lines.forEach((line, i) => drawLine(pen, lineIn(area, area.h / 2 + (i - (lines.length - 1) / 2) * pitch), line));
 }
@@ -103,8 +102,10 @@ function footerOf(scene, group) {
   const drawn = drawnMembers(plan, group);
   const hidden = sum(group.members.filter(member => !drawn.includes(member)).map(member => member.count || 1));
   const unread = sum(group.unread.map(count => count || 0));
-  const onCards = drawn.filter(member => !member.removed && (group.name === plan.mainGroup || !isFaulty(member)));
-  const behind = unread > sum(onCards.map(member => member.unread || 0))
+  // The steps state the lag of the whole group. The footer has it, unless a card has the same number.
+  const onCard = drawn.some(member => member.unread === unread && (group.name === plan.mainGroup || !isFaulty(member))
+    && statusSpans(scene, group, member)[0]?.fact === "unread");
+  const behind = !onCard
     && plan.lanes.some(lane => scene.unread(lane, group));
   const coordinator = frame.brokers.find(broker => broker.name === group.coordinator);
   const loads = group.state === "loading" && plan.knows("rebalance");
@@ -113,15 +114,13 @@ function footerOf(scene, group) {
   const warning = { size: 14, colour: "warning", bold: true };
   /** @type {Spans[]} */
   const lines = [
-    [
-      hidden && { text: pluralize(hidden, drawn.length ? "more member" : "member"), ...plain },
-      behind && {
-        text: `${countText(unread)} ${scene.backlogWords(group)}`, fact: "unread", right: hidden > 0, ...warning,
-      },
-    ],
-    ...COUNTS.map(([fact, label]) =>
+    [plan.knows("rebalance") && !["stable", "loading", ""].includes(group.state)
+      && { text: group.state, ...group.state === "empty" ? plain : { pill: "amber", colour: "on-amber" } }],
+    [hidden && { text: pluralize(hidden, drawn.length ? "more member" : "member"), ...plain }],
+    [behind && { text: `${scene.lagText(countText(unread), group)} in total`, fact: "unread", ...warning }],
+    ...COUNTS.filter(([fact]) => fact !== "late" || !marksLateProcessing(scene, group.name)).map(([fact, label]) =>
       [group[fact] && { text: `${countText(group[fact] || 0)} ${label}`, fact, ...warning }]),
-    [loads && { text: `waits for its ${isFormed ? "new " : ""}coordinator`, ...warning }],
+    [loads && { text: `waits for ${isFormed ? "new " : ""}coordinator`, short: "waits for coordinator", ...warning }],
     [coordinator && (loads || isFaulty(coordinator)) && { text: `coordinator: ${coordinator.name}`, ...plain }],
   ];
   return lines.filter(line => line.some(Boolean));
@@ -153,11 +152,22 @@ function slotsOf(plan) {
 }
 
 /** @param {Plan} plan */
+export const groupsWidth = plan => 2 * INSET + 2 * TEXT_PADDING + plan.most("groups width", scene =>
+  Math.max(0, ...scene.frame.groups.filter(({ name }) => plan.groups.includes(name)).flatMap(group => {
+    const isMain = group.name === plan.mainGroup;
+    const cards = drawnMembers(plan, group).flatMap(member => memberLines(scene, group, member, isMain ? 2 : 1));
+    return [
+      leastWidth([...cards, ...footerOf(scene, group)]), recordListsWidth(receivedList(scene, group.name, 0)),
+      leastWidth([[{ text: group.name, bold: true }]]) + (isMain ? 1 : 2) * SWAP_WIDTH,
+    ];
+  })));
+
+/** @param {Plan} plan */
 export const groupsHeight = plan => sum(slotsOf(plan).map(slot => slot.h + PANEL_GAP)) - PANEL_GAP;
 
 /** @param {Scene} scene @param {string} group @param {Area} panel */
 function drawSwapButton(scene, group, panel) {
-  const area = { x: panel.x + panel.w - SWAP_WIDTH - 4, y: panel.y + 6, w: 24, h: 24 };
+  const area = { x: panel.x + panel.w - SWAP_WIDTH - 4, y: panel.y + 5, w: 24, h: 24 };
   const pen = scene.buttons.group(`swap ${group}`, { "data-swap": group }).button({ choose: { group } }, "");
   pen.rect(area, 7, "card", { stroke: "line" });
   pen.path(`M${area.x + 8} ${area.y + 10}l4 -4l4 4m0 4l-4 4l-4 -4`, "blue", 2);
@@ -166,18 +176,15 @@ function drawSwapButton(scene, group, panel) {
 
 /** @param {Scene} scene @param {GroupFrame} group @param {Area} area */
 function drawPanel(scene, group, area) {
-  const { name, state } = group;
+  const { name } = group;
   const { knows, mainGroup } = scene.plan;
   const pen = scene.cards.group(`group ${name}`, { "data-card": "group", "data-name": name });
-  pen.rect(area, 14, "panel");
-  const style = state === "stable" ? { colour: "soft", short: "" } : state === "empty" ? { colour: "soft" }
-    : { pill: "amber", colour: "on-amber" };
+  pen.rect(area, 12, "panel");
   const w = area.w - 2 * INSET - (name === mainGroup ? 0 : SWAP_WIDTH - 3);
-  drawSettingButton(scene, pen, { kind: "group", name }, { x: area.x + INSET, y: area.y + 4, w, h: 28 }, [
+  drawSettingButton(scene, pen, { kind: "group", name }, { x: area.x + INSET, y: area.y + 4, w, h: 26 }, [
     { text: knows("consumer group") ? TITLES[group.kind] : "Consumer", short: "", colour: "soft" },
-    { text: name, size: name.length > MAX_LARGE_NAME ? 14 : 17, bold: true,
+    { text: name, size: name.length > MAX_LARGE_NAME ? 14 : 16, bold: true,
       colour: scene.plan.pickable ? "blue" : "ink" },
-    knows("rebalance") && { text: state === "loading" ? "waits" : state, right: true, ...style },
   ]);
   const top = area.h - footerHeight(scene, group);
   const footer = footerOf(scene, group);
@@ -185,7 +192,7 @@ function drawPanel(scene, group, area) {
   drawRecordLists(pen, lineIn(area, top + footer.length * LINE_HEIGHT), recordsAtGroup(scene, name));
   // The result counts unread records, so the last frame says how its count differs.
   const { frames } = scene.plan.diagram;
-  if (scene.frame === frames[frames.length - 1] && group.unread.some(Boolean) && !group.until)
+  if (scene.frame.t === frames[frames.length - 1].t && group.unread.some(Boolean) && !group.until)
     scene.symbols.add("backlog");
   if (name !== mainGroup) drawSwapButton(scene, name, area);
 }
@@ -197,7 +204,7 @@ function drawPanel(scene, group, area) {
 function drawGroup(scene, group, y, pitch) {
   const members = drawnMembers(scene.plan, group);
   const h = HEADER_HEIGHT + members.length * pitch + footerHeight(scene, group);
-  const { x, w } = scene.plan.stack?.groups ?? { x: LEFT, w: PANEL_WIDTH };
+  const { x, w } = scene.plan.places.groups;
   drawPanel(scene, group, { x, y, w, h });
   return members.flatMap((member, i) => {
     const card = { x: x + INSET, y: y + HEADER_HEIGHT + i * pitch, w: w - 2 * INSET, h: pitch - CARD_GAP };
@@ -217,12 +224,13 @@ export function drawGroups(scene, cluster) {
   const growth = Math.min((MAX_PITCH - MIN_PITCH) * main.cards, spare);
   main.h += growth;
   main.pitch += growth / Math.max(1, main.cards);
+  const { x } = scene.plan.places.groups;
   let y = cluster.y + (spare - growth) / 2;
   for (const { name, pitch, h } of slots) {
     const group = scene.frame.groups.find(other => other.name === name);
     const members = group ? drawGroup(scene, group, y, pitch) : [];
     if (name === main.name) ports.members = members;
-    else if (group) ports.bundles.push({ x: LEFT, y: y + HEADER_HEIGHT / 2, links: scene.groupLinks(group) });
+    else if (group) ports.bundles.push({ x, y: y + HEADER_HEIGHT / 2, links: scene.groupLinks(group) });
     y += h + PANEL_GAP;
   }
   return ports;

@@ -1,10 +1,9 @@
 // Draws the main group's side of each log: its position, its committed offset, and the lack of an owner.
 import { sum } from "../model/state.js";
-import { countText, drawLine, lineWidth, roundedCount } from "./text_line.js";
+import { countText, drawLine, leastWidth, lineWidth, roundedCount } from "./text_line.js";
 
 export const POINTER_HEIGHT = 16;
-export const OFFSET_COLUMN_WIDTH = 92;
-const TABLE_PITCH = 19;
+const TABLE_COLUMN = 92, TABLE_PITCH = 19, MAX_EXACT_OFFSET = 1e6;
 /** The term of the course, the character and the shape of each mark. A shape is centred, and its size is 1. */
 const MARKS = {
   position: { term: "position", sign: "►", shape: [[-0.8, -1], [1, 0], [-0.8, 1]] },
@@ -31,7 +30,6 @@ export function ownerSpan(scene, lane) {
   const label = none ? "no owner" : "owner down";
   const suffix = scene.plan.isShared(lane) ? `: ${none || down}` : "";
   const short = suffix ? (none ? "unowned" : "down") + suffix : undefined;
-  scene.symbols.add(label);
   return { text: label + suffix, short, size: 13, bold: true, colour: "red", fact: `owner ${lane}` };
 }
 
@@ -90,20 +88,16 @@ export function drawOffsetMarks(scene, pen, bar, lane) {
  * @param {Scene} scene @param {Pen} pen @param {Area} bar @param {number} lane @param {number} width of the text
  */
 export function drawOffsetPointers(scene, pen, bar, lane, width) {
-  const { stack, knows } = scene.plan;
-  const { watermark } = scene.frame.lanes[lane];
+  const { stack } = scene.plan;
   const lineOf = (/** @type {number} */ i) => ({ ...bar, y: bar.y + bar.h + (i + 1) * POINTER_HEIGHT, w: width });
   drawLine(pen, lineOf(0), [ownerSpan(scene, lane)]);
   if (stack) drawOffsetMarks(scene, pen, bar, lane);
   MARK_NAMES.forEach((mark, i) => {
     const offset = offsetOf(scene, mark, lane);
     if (offset < 0) return;
-    const lag = mark === "committed" && watermark !== null && knows("consumer lag") ? watermark - offset : 0;
     const label = stack ? `${MARKS[mark].sign} ${mark}` : MARKS[mark].term;
     /** @type {Span[]} */
     const spans = [{ text: `${label} ${countText(offset)}`, size: 13, fact: `${mark} ${lane}` }];
-    if (lag > 0) spans.push({ text: `(committed lag ${countText(lag)})`, short: "", size: 13, colour: "soft" });
-    scene.symbols.add(mark);
     // A phone has no space for a label beside its offset.
     if (stack) {
       drawLine(pen, lineOf(i), spans);
@@ -127,22 +121,27 @@ const headingSpan = (plan, mark) =>
 function valueSpan(scene, mark, lane) {
   const offset = offsetOf(scene, mark, lane);
   if (offset < 0) return mark === "position" && ownerSpan(scene, lane);
-  const [text, short] = [countText, roundedCount].map(format => `${MARKS[mark].sign} ${format(offset)}`);
+  const text = `${MARKS[mark].sign} ${(offset < MAX_EXACT_OFFSET ? countText : roundedCount)(offset)}`;
   scene.symbols.add(mark);
   if (scene.plan.isShared(lane)) scene.symbols.add("sums");
-  return { text, short, size: 13, fact: `${mark} ${lane}` };
+  return { text, size: 13, fact: `${mark} ${lane}` };
 }
+
+/** @param {Plan} plan */
+export const offsetColumnWidth = plan => plan.most("offset column", scene => {
+  const spans = plan.lanes.flatMap(lane => MARK_NAMES.map(mark => valueSpan(scene, mark, lane))).filter(Boolean);
+  return spans.length && leastWidth(spans.map(span => [span])) + 6;
+});
 
 /**
  * Writes the offsets of each lane above and below its arrow to the consumers.
- * @param {Scene} scene @param {Spot} corner @param {(lane: number) => number} laneY
+ * @param {Scene} scene @param {number} x @param {(lane: number) => number} laneY
  */
-export function drawOffsetColumn(scene, { x, y }, laneY) {
-  const w = OFFSET_COLUMN_WIDTH;
+export function drawOffsetColumn(scene, x, laneY) {
+  const w = offsetColumnWidth(scene.plan) - 2;
   MARK_NAMES.forEach((mark, i) => {
-    drawLine(scene.background, { x, y: y + i * POINTER_HEIGHT, w }, [headingSpan(scene.plan, mark)]);
     for (const lane of scene.plan.lanes)
-      drawLine(scene.background, { x, y: laneY(lane) + (i ? 10 : -9), w }, [valueSpan(scene, mark, lane)]);
+      drawLine(scene.background, { x, y: laneY(lane) + (i ? 11 : -10.5), w }, [valueSpan(scene, mark, lane)]);
   });
 }
 
@@ -159,7 +158,7 @@ export const offsetTableHeight = plan => tableLanes(plan).length && (tableLanes(
 export function drawOffsetTable(scene, { x, y, w }) {
   const { plan } = scene;
   const lanes = tableLanes(plan);
-  const widths = [w - 2 * OFFSET_COLUMN_WIDTH, OFFSET_COLUMN_WIDTH, OFFSET_COLUMN_WIDTH];
+  const widths = [w - 2 * TABLE_COLUMN, TABLE_COLUMN, TABLE_COLUMN];
   const rows = lanes.map(lane =>
     [{ text: plan.diagram.lanes[lane].label, size: 13 }, ...MARK_NAMES.map(mark => valueSpan(scene, mark, lane))]);
   if (lanes.length) rows.unshift([false, ...MARK_NAMES.map(mark => headingSpan(plan, mark))]);

@@ -8,7 +8,7 @@ export const LOG_PARTS = {
   leader: { label: "★ leader", fill: "blue" },
   follower: { label: "follower in sync", fill: "pale-blue" },
   lagging: { label: "out of sync", fill: "line", dashes: "3 3" },
-  unread: { label: "to process", fill: "amber" },
+  unread: { label: "lag", fill: "amber" },
   unstable: { label: "after the last stable offset" },
   unreplicated: { label: "on one replica only" },
   diverged: { label: "not on the leader" },
@@ -38,7 +38,7 @@ export function definePatterns(scene) {
 /** @param {Scene} scene @param {Pen} pen @param {string} name A key of LOG_PARTS. @param {Area} area */
 export function drawLogPart(scene, pen, name, area) {
   const { fill = `url(#${scene.plan.id}-${name})`, dashes } = LOG_PARTS[name];
-  pen.rect(area, 2, fill, dashes ? { stroke: "soft", "stroke-dasharray": dashes } : {});
+  pen.rect(area, 2, fill, { "data-part": name, stroke: dashes && "soft", "stroke-dasharray": dashes });
   scene.symbols.add(name);
 }
 
@@ -59,7 +59,7 @@ export function drawLog(scene, pen, area, lane, replica) {
   if (replica.offline && !(replica.leader && plan.isShared(lane))) drawLogPart(scene, pen, "offline", area);
   else part(role, Math.max(end - start, Number(role === "lagging")), end);
   if (replica.leader && !plan.isShared(lane)) {
-    part("unread", Math.min(scene.unread(lane), end - start), end);
+    part("unread", scene.unreadIn(lane, replica), end);
     if (watermark !== null) part("unstable", unstable, watermark);
   }
   part("unreplicated", scene.unreplicated(lane, replica), end);
@@ -70,7 +70,7 @@ export function drawLog(scene, pen, area, lane, replica) {
  * The round number of offsets that one box of a log stands for.
  * @param {number} scale
  */
-export function offsetsPerBox(scale) {
+function offsetsPerBox(scale) {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, scale / MAX_BOXES)));
   return [1, 2, 2.5, 5, 10].map(k => Math.floor(k * power)).filter(unit => scale / unit <= MAX_BOXES)[0];
 }
@@ -85,8 +85,7 @@ export function drawLogMarks(scene, pen, { x, y, w, h }, lane, replica) {
   let dividers = "";
   for (let offset = unit; offset < scale; offset += unit) dividers += `M${x + w * offset / scale} ${y}v${h}`;
   pen.path(dividers, "card", 2, { "stroke-linecap": "butt" });
-  const { watermark, unstable } = scene.frame.lanes[lane];
+  const { watermark } = scene.frame.lanes[lane];
   if (!replica.leader || watermark === null) return;
   pen.path(`M${x + w * watermark / scale} ${y - 1}v${h + 2}l-4 6h8l-4 -6`, "ink", 2, { fill: "ink" });
-  scene.symbols.add(unstable ? "uncommitted watermark" : "watermark");
 }

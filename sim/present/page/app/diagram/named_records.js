@@ -2,12 +2,12 @@
 import { sum } from "../model/state.js";
 import { POINTER_HEIGHT, drawOffsetMark, drawPointerLabel, markedBroker, ownerSpan } from "./group_offsets.js";
 import { actsAsLeader } from "./scene.js";
-import { drawLine, lineIn, textWidth, wrap } from "./text_line.js";
+import { drawLine, leastWidth, lineIn, textWidth, wrap } from "./text_line.js";
 
-const BOX_HEIGHT = 30, BOX_GAP = 4, MIN_BOX_WIDTH = 28, USUAL_BOX_WIDTH = 56, MAX_BOX_WIDTH = 130;
-const TEXT_SIZE = 14, REMARK_SIZE = 11;
-const OFFSET_HEIGHT = 14, TITLE_HEIGHT = 20, EARLIER_WIDTH = 74;
-const LIST_WIDTH = 196, MAX_LIST_LINES = 4, MOVE_MILLISECONDS = 450;
+const BOX_HEIGHT = 32, BOX_GAP = 4, MIN_BOX_WIDTH = 28, USUAL_BOX_WIDTH = 56, MAX_BOX_WIDTH = 170;
+const TEXT_SIZE = 14, REMARK_SIZE = 13;
+const OFFSET_HEIGHT = 15, TITLE_HEIGHT = 20, EARLIER_WIDTH = 74;
+const MAX_LIST_LINES = 4, MOVE_MILLISECONDS = 450;
 const OUTSIDE = [
   ["sending", "is sending", "soft"], ["failed", "got an error for", "red"],
   ["missing", "acknowledged, not on leader", "red"],
@@ -20,27 +20,41 @@ const BOX_COLOURS = {
 /** @type {Record<string, string>} The style of a box with such a mark. Any other remark is a warning. */
 const MARK_STYLES = { marker: "marker", aborted: "red", late: "red", skipped: "marker" };
 
-/** @param {Box} box */
-const boxText = ([, , key, value]) => key ? `${key}:${value}` : value;
 /** @param {ClientRecord} record */
-const boxWidth = ({ box, remark }) => Math.min(MAX_BOX_WIDTH,
-  Math.max(MIN_BOX_WIDTH, textWidth(boxText(box), TEXT_SIZE, true) + 8, textWidth(remark, REMARK_SIZE) + 8));
+const boxWidth = ({ text, remark }) => Math.min(MAX_BOX_WIDTH,
+  Math.max(MIN_BOX_WIDTH, textWidth(text, TEXT_SIZE, true) + 8, textWidth(remark, REMARK_SIZE) + 8));
 
-/** @param {Scene} scene @param {number} index @param {(string | false)[]} remarks @returns {ClientRecord} */
-export function recordOf(scene, index, remarks = []) {
-  const box = /** @type {Pictures} */ (scene.plan.pictures).boxes[index];
-  return { box, remark: [box[4], ...remarks].filter(Boolean).join(", ") };
+/**
+ * A generated record with a key has a label such as A2. A record of the timeline has its own key and value.
+ * @param {Scene} scene @param {number} index @param {(string | false)[]} remarks @returns {ClientRecord}
+ */
+export function recordOf({ plan }, index, remarks = []) {
+  const box = /** @type {Pictures} */ (plan.pictures).boxes[index];
+  const [, id, key, value, mark] = box;
+  const label = key ? plan.labels?.get(id) : undefined;
+  const text = label && /^#\d+$/.test(value) ? label.text : key ? `${key}:${value}` : value;
+  return { box, text, keyClass: label?.className, remark: [mark, ...remarks].filter(Boolean).join(", ") };
 }
 
-/** @param {Pen} parent @param {Spot & {w: number}} place @param {ClientRecord} record @param {string} style */
-function drawRecord(parent, place, { box, remark, mark = box[4] }, style) {
-  const [offset, id] = box;
-  const [fill, stroke, colour] = BOX_COLOURS[remark ? MARK_STYLES[mark] || "warning" : style];
+/**
+ * A record with a key has the key's colour. Only its outline then shows a problem.
+ * @param {Pen} parent @param {Spot & {w: number}} place @param {ClientRecord} record @param {string} style
+ */
+function drawRecord(parent, place, { box, text, keyClass, remark, mark = box[4] }, style) {
+  const [offset, id, key] = box;
+  const kind = remark ? MARK_STYLES[mark] || "warning" : style;
+  const isPlain = kind === "leader" || kind === "copy";
+  const [fill, stroke, colour] = keyClass ? ["key", ...isPlain ? ["grey", "ink"] : BOX_COLOURS[kind].slice(1)]
+    : BOX_COLOURS[kind];
   const area = { ...place, h: BOX_HEIGHT };
-  const pen = parent.group(`${id} ${offset}`, { "data-card": "record", "data-record": id, "data-style": style });
-  pen.rect(area, 4, fill, { stroke, "stroke-dasharray": mark === "skipped" ? "4 3" : undefined });
-  drawLine(pen, lineIn(area, remark ? 9 : 15, 2), [{ text: boxText(box), size: TEXT_SIZE, bold: true, colour }], true);
-  drawLine(pen, lineIn(area, 23, 2), [{ text: remark, size: REMARK_SIZE, colour }], true);
+  const pen = parent.group(`${id} ${offset}`,
+    { "data-card": "record", "data-record": id, "data-style": style, class: keyClass });
+  pen.rect(area, 4, fill, {
+    stroke, "stroke-width": keyClass && !isPlain ? 2.4 : 1, "stroke-dasharray": mark === "skipped" ? "4 3" : undefined,
+  });
+  if (key) pen.add("title", {}, `Record ${id} with key ${key}`);
+  drawLine(pen, lineIn(area, remark ? 9.5 : BOX_HEIGHT / 2, 2), [{ text, size: TEXT_SIZE, bold: true, colour }], true);
+  drawLine(pen, lineIn(area, 23.5, 2), [{ text: remark, size: REMARK_SIZE, colour }], true);
 }
 
 /** @param {Scene} scene @param {number} lane */
@@ -90,8 +104,9 @@ export function recordLogHeight(scene, lane, broker) {
 function offsetAxis(scene, picture, area) {
   const boxes = scene.plan.pictures?.boxes || [];
   const needed = Array.from({ length: Math.max(...boxes.map(box => box[0] + 1), 1) }, () => MIN_BOX_WIDTH + BOX_GAP);
-  for (const box of boxes.filter(([offset]) => offset >= 0))
-    needed[box[0]] = Math.max(needed[box[0]], boxWidth({ box, remark: box[4] }) + BOX_GAP);
+  boxes.forEach(([offset], index) => {
+    if (offset >= 0) needed[offset] = Math.max(needed[offset], boxWidth(recordOf(scene, index)) + BOX_GAP);
+  });
   const spare = Math.max(0, area.w - sum(needed)) / needed.length;
   const pitches = needed.map(pitch => Math.min(pitch + spare, Math.max(USUAL_BOX_WIDTH, ...needed) + BOX_GAP));
   const end = Math.max(0, ...picture.replicas.flatMap(replica => replica.boxes.map(index => boxes[index][0] + 1)));
@@ -126,7 +141,7 @@ export function drawRecordLog(scene, pen, area, lane, replica) {
     const w = pitches[offset] - BOX_GAP;
     drawRecord(pen, { x: xOf(offset), y, w }, record, styleInLog(scene, lane, replica, offset));
     if (!scene.plan.knows("offset")) continue;
-    drawLine(pen, { x: xOf(offset), y: y - 7, w }, [{ text: String(offset), size: 12, colour: "soft" }], true);
+    drawLine(pen, { x: xOf(offset), y: y - 7, w }, [{ text: String(offset), size: 13, colour: "soft" }], true);
     scene.symbols.add("offsets");
   }
   const earlier = stored.length - records.length;
@@ -140,7 +155,6 @@ export function drawRecordLog(scene, pen, area, lane, replica) {
     const tip = { x: xOf(offset) - BOX_GAP / 2, y: lineY(i) };
     if (mark) drawOffsetMark(pen, mark, tip, 6);
     else pen.path(`M${tip.x} ${tip.y - 5}l5 9h-10z`, "none", 0, { fill: "ink" });
-    if (mark) scene.symbols.add(mark);
     const short = mark && picture.groups.length === 1 ? `${mark} ${offset}` : undefined;
     drawPointerLabel(pen, area, tip, [{ text: `${label} ${offset}`, short, size: 13 }]);
   });
@@ -149,19 +163,27 @@ export function drawRecordLog(scene, pen, area, lane, replica) {
 
 /**
  * The records of a producer that are not in a leader's log.
- * @param {Scene} scene @param {string} producer
+ * @param {Scene} scene @param {string} producer @param {number} width
  */
-export function recordsAtProducer(scene, producer) {
+export function recordsAtProducer(scene, producer, width) {
   const own = scene.pictures.flatMap(picture => picture.outside).filter(([name]) => name === producer);
-  return OUTSIDE.map(([state, title, colour]) =>
-    ({ title, colour, records: own.filter(entry => entry[1] === state).map(entry => recordOf(scene, entry[2])) }));
+  return OUTSIDE.map(([state, title, colour]) => ({
+    title, colour, width, records: own.filter(entry => entry[1] === state).map(entry => recordOf(scene, entry[2])),
+  }));
 }
 
-/** @param {string} title */
-const shortTitle = title => title.replace(/, in this order|acknowledged, /, "");
+/** @param {RecordList} list @param {number} earlier The number of records that are not drawn. @returns {Spans} */
+const titleOf = ({ title, colour }, earlier) => [
+  { text: title, short: title.replace(/, in this order|acknowledged, /, ""), size: 14, colour },
+  earlier && { text: `+${earlier} earlier`, short: `+${earlier}`, size: 13, colour: "soft", right: true },
+];
+
+/** @param {RecordList[]} lists */
+export const recordListsWidth = lists => Math.max(0, ...lists.filter(list => list.records.length)
+  .flatMap(list => [leastWidth([titleOf(list, list.records.length)]), ...list.records.map(boxWidth)]));
 
 /** @param {RecordList} list */
-const linesOf = ({ records, width = LIST_WIDTH, lines = MAX_LIST_LINES }) =>
+const linesOf = ({ records, width, lines = MAX_LIST_LINES }) =>
   wrap(records, record => boxWidth(record) + BOX_GAP, width + BOX_GAP).slice(-lines);
 
 /** @param {RecordList[]} lists */
@@ -174,10 +196,7 @@ export function drawRecordLists(pen, corner, lists) {
   for (const list of lists.filter(({ records }) => records.length)) {
     const lines = linesOf(list);
     const earlier = list.records.length - lines.flat().length;
-    drawLine(pen, { x: corner.x, y: y + 9, w: list.width || LIST_WIDTH }, [
-      { text: list.title, short: shortTitle(list.title), size: 14, colour: list.colour },
-      earlier && { text: `+${earlier} earlier`, size: 12, colour: "soft", right: true },
-    ]);
+    drawLine(pen, { x: corner.x, y: y + 9, w: list.width }, titleOf(list, earlier));
     y += TITLE_HEIGHT;
     for (const line of lines) {
       let x = corner.x;

@@ -2,7 +2,7 @@
 import { drawZigzag } from "./arrows.js";
 import { drawLine } from "./text_line.js";
 
-const LABEL_START = 28, LABEL_WIDTH = 150, MIN_LABEL_GAP = 18, OVERHANG = 10;
+const LABEL_START = 28, LABEL_WIDTH = 150, MIN_LABEL_GAP = 18, MIN_LABELLED_LENGTH = 450, OVERHANG = 6;
 
 /** @param {number} side */
 export const sideName = side => `side ${side < 26 ? String.fromCharCode("A".charCodeAt(0) + side) : side + 1}`;
@@ -17,7 +17,8 @@ export const hasNamedSides = ({ sides = [] }) => sides.slice(1).some(side => sid
 export function sideSpan(scene, name) {
   const side = scene.sideOf(name);
   if (side < 0 || !hasNamedSides(scene.frame)) return false;
-  return { text: sideName(side), short: sideName(side).split(" ")[1], colour: "red", size: 13, bold: true };
+  const style = side ? { pill: "red", colour: "card" } : { pill: "card", outline: "soft" };
+  return { text: sideName(side), short: sideName(side).split(" ")[1], fact: "side", ...style };
 }
 
 /**
@@ -28,7 +29,6 @@ function penBetween(scene, pair) {
   const [a, b] = pair.map(card => scene.sideOf(card.name));
   if (a === b || a < 0 || b < 0) return null;
   const names = pair.map(card => card.name).join();
-  scene.symbols.add("cut");
   return scene.background.group(names, { "data-between": names });
 }
 
@@ -50,9 +50,12 @@ function drawBelow(scene, upper, lower) {
   if (!pen) return;
   const gap = lower.y - upper.y - upper.h;
   const y = lower.y - gap / 2;
-  const skipped = gap >= MIN_LABEL_GAP && length > 3 * LABEL_WIDTH ? LABEL_START + LABEL_WIDTH : 0;
+  const skipped = gap >= MIN_LABEL_GAP && length > MIN_LABELLED_LENGTH ? LABEL_START + LABEL_WIDTH : 0;
   drawZigzag(pen, { x: x + skipped, y }, length - skipped);
-  if (!skipped) return;
+  if (!skipped) {
+    scene.symbols.add("cut");
+    return;
+  }
   drawZigzag(pen, { x, y }, LABEL_START);
   const label = { text: "network partition", size: 14, colour: "red", bold: true };
   drawLine(pen, { x: x + LABEL_START + 6, y, w: LABEL_WIDTH - 12 }, [label], true);
@@ -66,6 +69,7 @@ export function drawSides(scene, grid) {
   rows.forEach((row, r) => row.forEach((card, i) => {
     const pen = i && penBetween(scene, [row[i - 1], card]);
     if (pen) drawZigzag(pen, { x: card.x, y: card.y - 2 }, card.h + 8, true);
+    if (pen) scene.symbols.add("cut");
     for (const lower of rows[r + 1] || []) drawBelow(scene, card, lower);
   }));
 }

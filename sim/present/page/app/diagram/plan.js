@@ -1,12 +1,12 @@
 // The decisions that are the same for all frames of a run, so that the layout and the scale of the logs are stable.
+import { recordLabels } from "../model/record_labels.js";
 import { sum } from "../model/state.js";
 import { isFaulty, unique } from "./cards.js";
 import { Scene, actsAsLeader, partitionCount } from "./scene.js";
 import { Stack } from "./stack.js";
 import { wrapSpans } from "./text_line.js";
 
-export const WIDTH = 1366;
-export const MARGIN = 28;
+export const MARGIN = 4;
 const MAX_COLUMNS = 12, USUAL_ROWS = 4, MAX_ROWS = 7, USUAL_GROUPS = 4;
 /** Named records of several partitions are drawn in rows if they have at most this many replicas in total. */
 const MAX_RECORD_LOGS = 6;
@@ -29,15 +29,17 @@ export class Plan {
   /**
    * @param {Run} run @param {Diagram} diagram @param {ClusterViewOptions} options @param {DiagramChoice} choice
    * @param {string} id The prefix of the ids in this SVG.
+   * @param {(plan: Plan) => Places} spread Places the parts side by side, unless they are stacked.
    */
-  constructor(run, diagram, options, { lane: opened = -1, group }, id) {
+  constructor(run, diagram, options, { lane: opened = -1, group }, id, spread) {
     this.id = id;
     this.diagram = diagram;
     this.pictures = run.pictures;
+    this.labels = run.pictures && recordLabels(run.pictures);
+    this.excerpts = run.drawings?.order ?? [];
     this.knows = options.knows || (() => true);
     this.pickable = Boolean(options.onPick);
     this.stack = options.stackWidth ? new Stack(options.stackWidth) : null;
-    this.width = this.stack?.width ?? WIDTH;
     this.opened = opened in diagram.lanes;
     this.lanes = this.opened ? [opened] : diagram.lanes.map((_, lane) => lane);
     this.partitions = this.lanes.flatMap(lane => diagram.lanes[lane].partitions);
@@ -56,6 +58,9 @@ export class Plan {
     this.producers = unique(diagram.frames.flatMap(frame => frame.producers.map(producer => producer.name)));
     this.groups = this.chooseGroups();
     this.mainGroup = group && this.groups.includes(group) ? group : this.groups[0];
+    /** @type {Places} */
+    this.places = this.stack ?? spread(this);
+    this.width = this.places.width;
   }
 
   /**
@@ -68,11 +73,11 @@ export class Plan {
   }
 
   /**
-   * The lines of a heading. Only the stacked diagram needs more than one.
-   * @param {Spans} spans @param {number} indent The part of the diagram's width that the heading cannot use.
+   * The lines of a heading in the cluster. The stacked diagram has the height for full texts.
+   * @param {Spans} spans @param {number} indent The part of the cluster's width that the heading cannot use.
    */
   linesOf(spans, indent) {
-    return this.stack ? wrapSpans(spans, this.width - indent) : [spans];
+    return wrapSpans(spans, this.places.cluster.w - indent, Boolean(this.stack));
   }
 
   /** @param {number} lane */

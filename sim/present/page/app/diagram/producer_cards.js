@@ -1,12 +1,11 @@
 // Draws the producers, to the left of the cluster or above it.
 import { sum } from "../model/state.js";
 import { drawCard, portsOf, stateSpan } from "./cards.js";
-import { drawRecordLists, recordListsHeight, recordsAtProducer } from "./named_records.js";
-import { MARGIN } from "./plan.js";
-import { countText, drawLine, lineIn, textWidth } from "./text_line.js";
+import { drawRecordLists, recordListsHeight, recordListsWidth, recordsAtProducer } from "./named_records.js";
+import { countText, drawLine, leastWidth, lineIn, textWidth } from "./text_line.js";
 
-const CARD_WIDTH = 220, HEADING_HEIGHT = 24, NAME_HEIGHT = 34, LINE_HEIGHT = 20, PADDING = 7;
-const MIN_GAP = 6, MAX_GAP = 22, COUNT_SIZE = 16, PORT_PITCH = 14;
+const HEADING_HEIGHT = 22, NAME_HEIGHT = 30, LINE_HEIGHT = 19, PADDING = 6, MARGIN = 8;
+const MIN_GAP = 6, MAX_GAP = 22, COUNT_SIZE = 14, PORT_PITCH = 14;
 /** A longer error does not fit on a card. The notes have all errors. */
 const MAX_ERROR_LENGTH = 24;
 
@@ -14,7 +13,7 @@ const MAX_ERROR_LENGTH = 24;
 export function rejectionSpan(links) {
   const link = links.find(({ state }) => state === "rejected");
   const text = link?.error && link.error.length <= MAX_ERROR_LENGTH ? link.error : "requests rejected";
-  return link && { text, size: 14, colour: "red", bold: true };
+  return link && { text, short: "rejected", size: 14, colour: "red", bold: true };
 }
 
 /** @param {Scene} scene @param {ProducerFrame} producer @returns {(Span & {count?: number})[]} */
@@ -24,22 +23,47 @@ function linesOf(scene, producer) {
   const problems = [
     lost && { count: lost, text: "of them lost", colour: "red", fact: "lost" },
     failed && { count: failed, text: "failed", colour: "red", fact: "failed" },
-    scene.isBacklog(waiting, links) && { count: waiting, text: "waiting", colour: "warning", fact: "waiting" },
+    scene.isBacklog(waiting, links) && { count: waiting, text: "waiting", colour: "in-producer", fact: "waiting" },
   ];
   return [
     !problems.some(Boolean) && { count: sent, text: "produced", fact: "sent" },
     { count: acked, text: producer.acks === "0" ? "counted as sent" : "acknowledged", fact: "acked" },
     ...problems,
     rejectionSpan(links) || scene.usesOldLeader(links.filter(link => link.state !== "idle"))
-      && { text: "sends to the old leader", size: 14, colour: "red", bold: true },
+      && { text: "sends to the old leader", short: "uses old leader", size: 14, colour: "red", bold: true },
     transaction && { text: transaction, size: 14, colour: "blue", bold: true },
     pipeline && { text: `output of group ${pipeline}`, short: `output of ${pipeline}`, size: 14, colour: "soft" },
   ].flatMap(line => line ? [line] : []);
 }
 
+/** @param {Scene} scene @param {ProducerFrame} producer @returns {Spans} */
+function titleOf(scene, producer) {
+  const acks = scene.plan.knows("acks") && producer.acks
+    && { text: `acks=${producer.acks}`, pill: "panel", right: true };
+  return [{ text: producer.name, size: 17, bold: true }, stateSpan(producer, true) || acks];
+}
+
+/** @param {{count?: number}[]} lines */
+const countsWidth = lines =>
+  Math.max(...lines.map(line => textWidth(countText(line.count || 0), COUNT_SIZE, true))) + 1;
+
+/** @param {Plan} plan */
+export const producersWidth = plan => 2 * MARGIN + plan.most("producers width", scene =>
+  Math.max(0, ...scene.frame.producers.flatMap(producer => {
+    const lines = linesOf(scene, producer);
+    return [
+      leastWidth([titleOf(scene, producer)]), recordListsWidth(recordsAtProducer(scene, producer.name, 0)),
+      ...lines.map(line => leastWidth([[line]]) + (line.count === undefined ? 0 : countsWidth(lines) + PADDING)),
+    ];
+  })));
+
+/** @param {Scene} scene @param {ProducerFrame} producer */
+const listsOf = (scene, producer) =>
+  recordsAtProducer(scene, producer.name, scene.plan.places.producers.w - 2 * MARGIN);
+
 /** @param {Scene} scene @param {ProducerFrame} producer */
 const cardHeight = (scene, producer) => NAME_HEIGHT + linesOf(scene, producer).length * LINE_HEIGHT
-  + recordListsHeight(recordsAtProducer(scene, producer.name)) + PADDING;
+  + recordListsHeight(listsOf(scene, producer)) + PADDING;
 
 /**
  * The space for each card, which is enough for all frames.
@@ -57,10 +81,8 @@ export const producersHeight = plan => HEADING_HEIGHT + sum(cardHeights(plan).ma
 function drawProducer(scene, producer, area) {
   const lines = linesOf(scene, producer);
   const pen = drawCard(scene, "producer", producer, area);
-  const acks = scene.plan.knows("acks") && producer.acks
-    && { text: `acks=${producer.acks}`, pill: "panel", right: true };
-  drawLine(pen, lineIn(area, 19), [{ text: producer.name, size: 19, bold: true }, stateSpan(producer, true) || acks]);
-  const column = Math.max(...lines.map(line => textWidth(countText(line.count || 0), COUNT_SIZE, true))) + 1;
+  drawLine(pen, lineIn(area, 17), titleOf(scene, producer));
+  const column = countsWidth(lines);
   lines.forEach((line, i) => {
     const place = lineIn(area, NAME_HEIGHT + (i + 0.5) * LINE_HEIGHT);
     if (line.count === undefined) {
@@ -72,12 +94,12 @@ function drawProducer(scene, producer, area) {
     drawLine(pen, { ...place, w: column }, [count]);
     drawLine(pen, rest, [{ text: line.text, colour: line.colour || "soft" }]);
   });
-  drawRecordLists(pen, lineIn(area, NAME_HEIGHT + lines.length * LINE_HEIGHT), recordsAtProducer(scene, producer.name));
+  drawRecordLists(pen, lineIn(area, NAME_HEIGHT + lines.length * LINE_HEIGHT), listsOf(scene, producer));
 }
 
 /** @param {Scene} scene @param {{y: number, h: number}} cluster the space of the cards @returns {LinkPort[]} */
 export function drawProducers(scene, cluster) {
-  const { x, w } = scene.plan.stack?.cards ?? { x: MARGIN, w: CARD_WIDTH };
+  const { x, w } = scene.plan.places.producers;
   const { producers } = scene.frame;
   if (!producers.length) return [];
   const heights = cardHeights(scene.plan);
@@ -85,7 +107,7 @@ export function drawProducers(scene, cluster) {
   const gap = Math.min(MAX_GAP, spare / Math.max(1, heights.length - 1));
   const top = cluster.y + HEADING_HEIGHT + (spare - gap * (heights.length - 1)) / 2;
   const text = sum(producers.map(producer => producer.count || 1)) > 1 ? "Producers" : "Producer";
-  drawLine(scene.background, { x: x + 2, y: top - 14, w }, [{ text, colour: "soft" }]);
+  drawLine(scene.background, { x: x + 2, y: top - 12, w }, [{ text, colour: "soft" }]);
   return producers.flatMap(producer => {
     const y = top + sum(heights.slice(0, scene.plan.producers.indexOf(producer.name)).map(h => h + gap));
     const area = { x, y, w, h: cardHeight(scene, producer) };

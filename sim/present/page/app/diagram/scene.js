@@ -14,11 +14,24 @@ export const actsAsLeader = replica => Boolean(replica.leader || replica.stale_l
 export const partitionCount = replica =>
   sum([replica.leader, replica.stale_leader, replica.in_sync, replica.out_of_sync].map(count => count || 0)) || 1;
 
+/**
+ * Every machine of a split cluster is partly isolated. The sides say that, so only another cut keeps this state.
+ * @param {Frame} frame @returns {Frame}
+ */
+function withPlainSides(frame) {
+  const { sides, cuts = [] } = frame;
+  if (!sides) return frame;
+  const plain = (/** @type {NodeFrame} */ node) => node.state === "partly cut off"
+    && sides.some(side => side.length > 1 && side.includes(node.name)) && !cuts.some(cut => cut.includes(node.name))
+    ? { ...node, state: "running" } : node;
+  return { ...frame, brokers: frame.brokers.map(plain), controllers: frame.controllers.map(plain) };
+}
+
 export class Scene {
   /** @param {Plan} plan @param {Frame} frame @param {number} t The time of the named records. */
   constructor(plan, frame, t = frame.t) {
     this.plan = plan;
-    this.frame = frame;
+    this.frame = withPlainSides(frame);
     this.links = frame.links.filter(link => plan.lanes.includes(link.lane));
     // At time 0, the frame has the state before all events.
     const steps = plan.pictures?.steps || [];
@@ -57,9 +70,12 @@ export class Scene {
     return this.frame.groups.find(({ name }) => name === this.plan.mainGroup);
   }
 
-  /** The words after the count of a backlog. A real group may show only what it has committed or fetched. */
-  backlogWords(group = this.mainGroup()) {
-    return !group?.until || group.until === "processed" ? "to process" : `not ${group.until}`;
+  /**
+   * Such as "lag 1,400", or only the name. A real group may show only what it has committed or fetched.
+   * @param {string} count
+   */
+  lagText(count = "", group = this.mainGroup()) {
+    return (!group?.until || group.until === "processed" ? `lag ${count}` : `${count} not ${group.until}`).trim();
   }
 
   /** @param {GroupFrame} group */
@@ -124,6 +140,18 @@ export class Scene {
     const count = group?.unread[lane] || 0;
     const links = group ? this.groupLinks(group).filter(link => link.lane === lane) : [];
     return this.isBacklog(count, links, [lane]) ? count : 0;
+  }
+
+  /**
+   * The part of the main group's lag that is at the end of the leader's log. After a leader change, the lag can consist
+   * of records that only the old leader has.
+   * @param {number} lane @param {ReplicaFrame} leader
+   */
+  unreadIn(lane, { start = 0, end }) {
+    const { watermark, replicas } = this.frame.lanes[lane];
+    if (watermark === null && replicas.some(replica => replica.stale_leader)) return 0;
+    const polledElsewhere = Math.max(0, (this.mainGroup()?.position?.[lane] ?? 0) - end);
+    return Math.min(this.unread(lane) - polledElsewhere, end - start);
   }
 
   /** The brokers that are drawn. Those that a fault affects now have priority. */

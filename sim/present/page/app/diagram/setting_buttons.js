@@ -2,9 +2,8 @@
 import { unique } from "./cards.js";
 import { drawLine, lineWidth, wrap } from "./text_line.js";
 
-const HEIGHT = 24, GAP = 6, MARGIN_TOP = 8, MARGIN_SIDE = 16, GEAR_WIDTH = 27, PADDING = 9, MAX_BUTTON_WIDTH = 280;
-/** The buttons have the same lines in a panel of any width. No panel is narrower than this. */
-const LINE_WIDTH = 594, MAX_LINES = 4;
+const HEIGHT = 24, GAP = 4, MARGIN_TOP = 6, MARGIN_SIDE = 8, GEAR_WIDTH = 27, PADDING = 9, MAX_BUTTON_WIDTH = 280;
+const MAX_LINES = 8;
 const GEAR_RADIUS = 6, GEAR_TEETH = 8;
 
 /** @param {Pen} pen @param {Spot} centre */
@@ -42,9 +41,9 @@ function buttonLines(plan) {
     return { pick: { kind, name }, span, w: Math.min(MAX_BUTTON_WIDTH, GEAR_WIDTH + lineWidth([span]) + PADDING) };
   };
   const buttons = topics.map(name => button("topic", name, `Topic ${name}`));
-  buttons.unshift(button("cluster", "cluster", "Cluster settings"));
-  const lines = wrap(buttons, ({ w }) => w + GAP, (plan.stack?.cards.w ?? LINE_WIDTH) + GAP);
-  return lines.slice(0, plan.stack ? 2 * MAX_LINES : MAX_LINES);
+  buttons.unshift(button("cluster", "cluster", "Cluster"));
+  const width = plan.stack?.cards.w ?? plan.places.cluster.w - 2 * MARGIN_SIDE;
+  return wrap(buttons, ({ w }) => w + GAP, width + GAP).slice(0, MAX_LINES);
 }
 
 /** @param {Plan} plan */

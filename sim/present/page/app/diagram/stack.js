@@ -11,8 +11,9 @@ export class Stack {
     this.trunks = this.inset(8);
     this.cluster = this.inset(20);
     /** A group's panel is wider than the cards in it. */
-    this.groups = this.inset(28);
+    this.groups = this.inset(31);
     this.cards = this.inset(36);
+    this.producers = this.cards;
   }
 
   /** @param {number} margin @returns {Column} */

@@ -4,10 +4,12 @@ import { formatCount } from "../model/text.js";
 import { paint } from "./pen.js";
 
 export const FONT = '"Helvetica Neue", "Nimbus Sans", Arial, "Liberation Sans", sans-serif';
-const SIZE = 15, PILL_SIZE = 13.5, MIN_SIZE = 10.5;
+/** No text is smaller, and the diagram is never scaled down. */
+export const MIN_SIZE = 13;
+const SIZE = 15, PILL_SIZE = 13.5;
 const GAP = 7, PILL_PADDING = 8, TIMER_WIDTH = 22, PIE_RADIUS = 7.4;
-/** A line shrinks to the first factor before it uses short texts, and to the second before it cuts a text. */
-const PREFERRED_SCALE = 0.84, MIN_SCALE = 0.72;
+/** A line shrinks to this factor, then uses its short texts, and then cuts a text. */
+const MIN_SCALE = 0.68;
 const RULER_SIZE = 100, MAX_CACHED_WIDTHS = 5000;
 const MAX_EXACT_COUNT = 9999999;
 
@@ -43,6 +45,15 @@ const spanWidth = (span, scale) => textWidth(span.text, sizeOf(span, scale), isB
   + (span.pill ? 2 * PILL_PADDING * scale : 0) + (span.timer === undefined ? 0 : TIMER_WIDTH);
 /** @param {Span[]} spans */
 export const lineWidth = (spans, scale = 1) => sum(spans.map(span => spanWidth(span, scale) + GAP)) - GAP;
+/** @param {Span} span */
+const shortSpan = span => ({ ...span, text: span.short ?? span.text });
+
+/**
+ * The width in which no text of these lines is cut.
+ * @param {Spans[]} lines
+ */
+export const leastWidth = lines => 1 + Math.max(0, ...lines.map(line =>
+  lineWidth(line.flatMap(span => span ? [shortSpan(span)] : []).filter(span => span.text), MIN_SCALE)));
 
 /**
  * Removes one character. The end stays, because it distinguishes members and partitions.
@@ -59,7 +70,7 @@ function fit(wanted, width) {
   const present = wanted.flatMap(span => span ? [{ ...span, full: span.text }] : []);
   const visible = () => present.filter(span => span.text);
   const fits = (/** @type {number} */ factor) => lineWidth(visible(), factor) <= Math.max(0, width);
-  for (const span of [...present].reverse()) if (span.short !== undefined && !fits(PREFERRED_SCALE)) span.text = span.short;
+  for (const span of [...present].reverse()) if (span.short !== undefined && !fits(MIN_SCALE)) span.text = span.short;
   let scale = 1;
   while (scale > MIN_SCALE && !fits(scale)) scale -= 0.02;
   while (!fits(scale)) {
@@ -118,15 +129,16 @@ export function drawLine(pen, place, wanted, centred = false) {
  * The place of a line `down` below the top of an area.
  * @param {Area} area @param {number} down
  */
-export const lineIn = (area, down, padding = 12) =>
+export const lineIn = (area, down, padding = 8) =>
   ({ x: area.x + padding, y: area.y + down, w: area.w - 2 * padding });
 
 /**
- * Distributes spans over lines in which they need not shrink much.
- * @param {Spans} spans @param {number} width @returns {Spans[]}
+ * Distributes spans over lines in which none is cut.
+ * @param {Spans} spans @param {number} width @param {boolean} inFull No span gets its short text.
+ * @returns {Spans[]}
  */
-export const wrapSpans = (spans, width) =>
-  wrap(spans.flatMap(span => span ? [span] : []), span => spanWidth(span, PREFERRED_SCALE) + GAP, width + GAP);
+export const wrapSpans = (spans, width, inFull) => wrap(spans.flatMap(span => span ? [span] : []),
+  span => spanWidth(inFull ? span : shortSpan(span), MIN_SCALE) + GAP, width + GAP);
 
 /**
  * Distributes items over lines of a given width.

@@ -28,6 +28,8 @@ interface Shape {
 
 interface Area { x: number; y: number; w: number; h: number }
 interface Column { x: number; w: number }
+/** The width of the diagram, and the columns of its three parts. */
+interface Places { width: number; producers: Column; cluster: Column; groups: Column }
 interface Spot { x: number; y: number }
 
 /** One part of a line of text. Colours are the names of the variables in diagram.css, without their prefix. */
@@ -54,9 +56,13 @@ interface ClientPorts { producers: LinkPort[]; members: LinkPort[]; bundles: Lin
 /** The card of a broker or controller. */
 interface NodeArea extends Area { name: string }
 /** A named record at a client. */
-interface ClientRecord { box: Box; remark: string; mark?: string }
-/** Without `width` and `lines`, the list has the size for a card. */
-interface RecordList { title: string; colour: string; records: ClientRecord[]; width?: number; lines?: number }
+interface ClientRecord {
+  box: Box; text: string; remark: string; mark?: string;
+  /** The class that sets the colour of its key. */
+  keyClass?: string;
+}
+/** Without `lines`, the list has the size for a card. */
+interface RecordList { title: string; colour: string; records: ClientRecord[]; width: number; lines?: number }
 
 type Scene = import("./scene.js").Scene;
 type Plan = import("./plan.js").Plan;

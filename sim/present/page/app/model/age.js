@@ -52,6 +52,30 @@ export function ageAt({ age = [] }, t) {
 }
 
 /**
+ * Whether the age looks low only because the records of this time never arrive.
+ * @param {FlowClient} client @param {number} t @param {number} age
+ */
+export const hidesMissing = (client, t, age) => age < LONG_WAIT && bandsOf(client).some(mark =>
+  ["lost", "missing"].includes(mark.kind) && mark.times.some(([from, to]) => from < t && t < to));
+
+/**
+ * The line of the age, with a gap wherever it would hide missing records.
+ * @param {FlowClient} client @returns {number[][][]}
+ */
+export function ageLines(client) {
+  const { age = [] } = client, last = age[age.length - 1]?.[0] ?? 0;
+  const edges = bandsOf(client).flatMap(mark => mark.times.flat()).filter(t => t < last && t > age[0]?.[0]);
+  const points = [...age, ...edges.map(t => [t, ageAt(client, t) ?? 0])].sort((a, b) => a[0] - b[0]);
+  /** @type {number[][][]} */
+  const lines = [[]];
+  points.forEach(([t, value], i) => {
+    if (i && hidesMissing(client, (points[i - 1][0] + t) / 2, Math.max(points[i - 1][1], value))) lines.push([]);
+    lines[lines.length - 1].push([t, value]);
+  });
+  return lines.filter(line => line.length > 1);
+}
+
+/**
  * The line of the age up to a time.
  * @param {FlowClient} client @param {number} until
  */

@@ -240,6 +240,8 @@ interface Run extends RunFigures {
   drawings?: Drawings;
   pictures?: Pictures;
   followed?: FollowedRecord[];
+  /** The run before the last change. Only the playground sets it. */
+  before?: Run;
   step?: StepTexts;
   delivery: Record<string, Delivery>;
   /** By pipeline; absent in data of earlier releases. */

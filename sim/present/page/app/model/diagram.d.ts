@@ -105,7 +105,7 @@ interface ProducerFrame extends MachineFrame {
   sent: number; acked: number; failed?: number; waiting?: number;
   /** Acknowledged records that are lost by now. */
   lost?: number;
-  /** The state of a transactional producer as a label, such as "transaction open". */
+  /** The state of a transactional producer as a label, such as "transaction open" or "application stopped". */
   transaction?: string;
   /** The group whose members run this producer. Together they are a pipeline. */
   pipeline?: string;

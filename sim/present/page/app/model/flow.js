@@ -8,6 +8,8 @@ import { formatCount, formatLatency } from "./text.js";
 export const NEVER = -1;
 /** The number of colours for the names of clients. */
 export const COLOURS = 6;
+/** Columns of FlowClient.waiting. */
+const IN_PRODUCER = 1, IN_LOG = 2, LOST = 5;
 /** @param {FlowMark} mark */
 export const isNever = mark => ["lost", "failed", "missing"].includes(mark.kind);
 
@@ -37,6 +39,45 @@ function clientsFromSeries(run) {
   return clients.filter(client => client.latency.length || client.waiting.length).sort((a, b) => mostWaiting(b) - mostWaiting(a) || slowestArrival(b) - slowestArrival(a));
 }
 
+/**
+ * The stored samples omit the records that the group will process again, or that are lost later. The summary and the
+ * diagram count them as lag, and so does the series, which in turn can miss a short peak. The result has both.
+ * @param {Run} run @param {FlowClient} client @returns {FlowClient}
+ */
+function withWholeLag({ series, end }, client) {
+  const counts = client.kind === "group" && !client.until && series.backlog?.[client.name];
+  const { waiting, in_consumer: polled } = client;
+  if (!counts || !waiting.length) return client;
+  const times = waiting.map(([t]) => t);
+  const stored = waiting.map((sample, i) => [...sample, polled?.[i] ?? 0]);
+  /** @param {number[]} sample @param {number} lag */
+  const raised = (sample, lag) => sample.map((value, column) => column === IN_LOG ? Math.max(value, lag) : value);
+  const sampled = counts.map((count, i) => {
+    const t = Math.min(end, (i + 1) * series.step), next = Math.min(d3.bisectRight(times, t), times.length - 1);
+    const [from, to] = [stored[Math.max(0, next - 1)], stored[next]];
+    const share = t >= to[0] ? 1 : t <= from[0] ? 0 : (t - from[0]) / (to[0] - from[0]);
+    return raised(from.map((value, column) => column ? value + share * (to[column] - value) : t), count ?? 0);
+  });
+  const around = (/** @type {number} */ t) => Math.min(...[Math.floor, Math.ceil]
+    .map(round => counts[Math.min(counts.length, round(t / series.step)) - 1] ?? 0));
+  const samples = [...stored.map(sample => raised(sample, around(sample[0]))), ...sampled].sort((a, b) => a[0] - b[0]);
+  return {
+    ...client,
+    waiting: samples.map(sample => [...sample.slice(0, LOST), 0]),
+    in_consumer: polled && samples.map(sample => sample[LOST + 1]),
+  };
+}
+
+/**
+ * Removes the last latencies if some of their records are still in transit at the end. The others would look like a
+ * recovery.
+ * @param {FlowClient} client @returns {FlowClient}
+ */
+function withoutUnfinished(client) {
+  const since = client.in_transit_from_s ?? Infinity;
+  return { ...client, latency: client.latency.filter(([from]) => from < since) };
+}
+
 /** @type {WeakMap<Run, FlowClient[]>} */
 const converted = new WeakMap();
 
@@ -45,8 +86,10 @@ const converted = new WeakMap();
  * @param {Run} run
  */
 function flowClients(run) {
-  if (!run.flow && !converted.has(run)) converted.set(run, clientsFromSeries(run));
-  return run.flow?.clients ?? converted.get(run) ?? [];
+  const clients = converted.get(run) ?? run.flow?.clients.map(client => withoutUnfinished(withWholeLag(run, client)))
+    ?? clientsFromSeries(run);
+  converted.set(run, clients);
+  return clients;
 }
 
 /**
@@ -101,9 +144,6 @@ export function lagMeaning(groups) {
   const steps = [...new Set(groups.map(({ until }) => until ?? "processed"))];
   return `in the log, but not ${steps.join(" or not ")}`;
 }
-
-/** Columns of FlowClient.waiting. */
-const IN_PRODUCER = 1, IN_LOG = 2;
 
 /**
  * The lag of a group, or the records that wait in a producer, as [t, records]. No line adds the two.
@@ -168,6 +208,13 @@ export function describeLatency(run, client) {
  * @param {FlowClient} client
  */
 export const peakWaiting = client => client.max_backlog ?? mostWaiting(client, false);
+
+/**
+ * The peak of a client's records that wait in a producer.
+ * @param {FlowClient} client
+ */
+export const peakInProducer = client =>
+  client.max_in_producer ?? maxOf(client.waiting.map(sample => sample[IN_PRODUCER]));
 
 /**
  * A figure of the summary with its label, or else "". A report of many groups has only their highest value.

@@ -1,9 +1,11 @@
 // The lag and the latency on the first screen. They are low versions of charts/flow_charts.js.
 import { MAX, MEDIAN, latencyDots, latencyLines, startUpEnd, waitingAreas } from "../charts/flow_charts.js";
 import { make, setText } from "../common/dom.js";
-import { ageAt, ageMeaning, ageUntil, bandLabel, bandsOf, highestAge, needsAge } from "../model/age.js";
+import { ageAt, ageLines, ageMeaning, ageUntil, bandLabel, bandsOf, hidesMissing } from "../model/age.js";
+import { highestAge, needsAge } from "../model/age.js";
 import { NEVER, clientCount, colourOf, counterparts, flowViews } from "../model/flow.js";
-import { lagMeaning, mostWaiting, needsDots, waitingLine, waitsInProducer } from "../model/flow.js";
+import { lagMeaning, mostWaiting, needsDots, peakInProducer, peakWaiting } from "../model/flow.js";
+import { waitingLine, waitsInProducer } from "../model/flow.js";
 import { maxOf } from "../model/state.js";
 import { formatCount, formatLatency } from "../model/text.js";
 import { Strip, addKey } from "./strip.js";
@@ -33,14 +35,17 @@ function knownUntil(client, until) {
   };
 }
 
-/**
- * Removes the last latencies if some of their records are still in transit at the end. The others would look like a
- * recovery.
- * @param {FlowClient} client @returns {FlowClient}
- */
-function withoutUnfinished(client) {
-  const since = client.in_transit_from_s ?? Infinity;
-  return { ...client, latency: client.latency.filter(([from]) => from < since) };
+/** @param {FlowClient} client @returns {FlowClient} */
+const arrivedOf = client =>
+  ({ ...client, latency: client.latency.filter(interval => interval[SLOWEST_ARRIVED] !== NEVER) });
+
+/** @param {FlowClient} client */
+const missingText = client => client.kind === "group" ? "not all arrive" : "not all succeed";
+
+/** @param {FlowClient} client @param {number} t */
+function ageText(client, t) {
+  const age = ageAt(client, t) ?? 0;
+  return hidesMissing(client, t, age) ? missingText(client) : age ? formatLatency(age) : "";
 }
 
 /**
@@ -50,8 +55,7 @@ function withoutUnfinished(client) {
 function latencyAt(client, t) {
   const interval = client.latency.find(([from, to]) => from <= t && t < to);
   if (!interval) return "";
-  if (interval[MAX] !== NEVER) return formatLatency(interval[MAX]);
-  return client.kind === "group" ? "not all arrive" : "not all succeed";
+  return interval[MAX] === NEVER ? missingText(client) : formatLatency(interval[MAX]);
 }
 
 /**
@@ -74,8 +78,11 @@ export class FlowStrips {
     this.until = until;
     const worst = (flowViews(run)[0]?.sets[0] ?? []).slice(0, MAX_CLIENTS);
     this.clients = worst.sort((a, b) => a.name.localeCompare(b.name))
-      .map(client => knownUntil(withoutUnfinished(client), until));
-    this.compared = worst.length && until === Infinity ? runs.flatMap(r => counterparts(r, worst)) : this.clients;
+      .map(client => knownUntil(client, until));
+    const knowsAll = worst.length > 0 && until === Infinity;
+    /** The same clients before the last change. */
+    this.before = knowsAll && run.before ? counterparts(run.before, worst).slice(0, MAX_CLIENTS) : [];
+    this.compared = knowsAll ? [...runs.flatMap(other => counterparts(other, worst)), ...this.before] : this.clients;
     /** @type {Map<string, string>} The style of each label in the legend. */
     this.keys = new Map();
     /** @type {HTMLElement[]} */
@@ -85,18 +92,22 @@ export class FlowStrips {
     if (this.showsAge) this.drawAge();
     else if (worst.some(client => client.latency.length || client.marks.length)) this.drawLatency();
     if (worst.some(client => client.waiting.length)) this.drawLag();
-    if (run.faults.some(fault => fault.start <= until)) this.keys.set("fault", "area in-fault");
+    if (run.faults.some(fault => fault.start <= until)) this.keys.set("fault", "curve in-fault");
     for (const [label, style] of this.keys) addKey(legend, style, label);
-    if (this.clients.some(client => client.marks.some(mark => mark.kind === "redelivered")))
-      make(legend, "span", "", "(first deliveries only)");
     const count = clientCount(run, worst[0].kind);
     if (count > worst.length) make(legend, "span", "", `${worst.length} of ${count} ${worst[0].kind}s`);
   }
 
   get showsGroups() { return this.clients[0].kind === "group"; }
 
-  /** @param {FlowClient} client */
-  colourOf(client) { return this.clients.length > 1 ? colourOf(this.run, client) : "only-client"; }
+  /**
+   * Each of several lines has its own colour and its own dashes.
+   * @param {FlowClient} client
+   */
+  colourOf(client) {
+    const { run, clients } = this;
+    return clients.length > 1 ? `${colourOf(run, client)} dashes${clients.indexOf(client)}` : "only-client";
+  }
 
   /** @param {string} title @param {string} meaning @param {string} top */
   addStrip(title, meaning, top) {
@@ -107,12 +118,25 @@ export class FlowStrips {
 
   drawLag() {
     const { clients } = this, hasAreas = clients.length === 1;
-    const most = maxOf([5, ...this.compared.map(client => mostWaiting(client, hasAreas))]);
+    const most = maxOf([5, ...this.compared.flatMap(client => [mostWaiting(client, hasAreas), peakWaiting(client)])]);
     const y = d3.scaleLinear().domain([0, most]).nice();
     const [title, meaning] = this.showsGroups ? groupHeading(clients) : ["Records", "sent, but not acknowledged"];
     const strip = this.addStrip(title, meaning, formatCount(y.domain()[1]));
+    strip.drawBefore(this.before.map(waitingLine), y);
     if (hasAreas) this.drawPlaces(strip, y);
     else this.drawLines(strip, y);
+    if (hasAreas && this.before.length === 1) strip.addFigure("area before", "before", this.peakOf(this.before[0]));
+    else if (this.before.length) this.keys.set("before", "area before");
+  }
+
+  /**
+   * The peak of the summary. A value at the playhead would differ from the diagram, whose state has its own time.
+   * @param {FlowClient} client
+   */
+  peakOf(client, count = peakWaiting(client)) {
+    if (this.until < Infinity) return "";
+    const afterStartUp = count === peakWaiting(client) && client.start_up_end_s && mostWaiting(client, false) > count;
+    return `peak ${formatCount(count)}${afterStartUp ? " after start-up" : ""}`;
   }
 
   /** @param {Strip} strip @param {Scale} y */
@@ -120,7 +144,7 @@ export class FlowStrips {
     for (const client of this.clients) {
       const style = "curve " + this.colourOf(client);
       strip.draw(style, [waitingLine(client)], y);
-      strip.addFigure(style, client.name);
+      strip.addFigure(style, client.name, this.peakOf(client));
     }
   }
 
@@ -130,20 +154,26 @@ export class FlowStrips {
    */
   drawPlaces(strip, y) {
     const [client] = this.clients;
-    make(strip.figures, "p", "", `${client.kind} ${client.name}`);
-    for (const { style, label, polygon } of waitingAreas(client, y)) {
-      strip.draw(style, [polygon], y);
-      this.keys.set(label, style);
-    }
+    if (!this.latencies.length) make(strip.figures, "p", "", `${client.kind} ${client.name}`);
+    const areas = waitingAreas(client, y);
+    for (const { style, polygon } of areas) strip.draw(style, [polygon], y);
+    if (this.showsGroups) strip.addFigure("area in-log", "lag", this.peakOf(client));
+    const hasFigure = !this.showsGroups || waitsInProducer(client);
+    if (hasFigure) strip.addFigure("area in-producer", "in the producer", this.peakOf(client, peakInProducer(client)));
+    for (const { style, label } of areas)
+      if (style.endsWith("in-consumer") || style.endsWith("in-producer") && !hasFigure) this.keys.set(label, style);
   }
 
   drawAge() {
     const y = d3.scaleLinear().domain([0, maxOf([1, ...this.compared.map(client => highestAge(client))])]).nice();
-    const strip = this.addStrip("Latency", ageMeaning(this.clients), formatLatency(y.domain()[1]));
-    for (const client of this.clients) this.drawBands(strip, client, this.clients.length > 1 ? MARK_HEIGHT : strip.height);
+    const meaning = ageMeaning(this.clients).replace("age of the ", "");
+    const strip = this.addStrip("Latency", meaning, formatLatency(y.domain()[1]));
+    const height = this.clients.length > 1 || this.before.length ? MARK_HEIGHT : strip.height;
+    strip.drawBefore(this.before.flatMap(ageLines), y);
+    for (const client of this.clients) this.drawBands(strip, client, height);
     for (const client of this.clients) {
-      const style = `curve ${this.clients.length > 1 ? colourOf(this.run, client) : "age"}`;
-      strip.draw(style, [client.age ?? []], y);
+      const style = `curve ${this.clients.length > 1 ? this.colourOf(client) : "age"}`;
+      strip.draw(style, ageLines(client), y);
       this.latencies.push(strip.addFigure(style, client.name));
     }
   }
@@ -167,11 +197,11 @@ export class FlowStrips {
     const statistic = !this.run.flow && this.showsGroups ? "p99" : "max";
     const meaning = `${path} by ${this.run.flow ? "send" : "arrival"} time, ${statistic}`;
     const strip = this.addStrip("Latency", meaning, values.length ? `log scale, ${formatLatency(high)}` : "");
+    strip.drawBefore(this.before.flatMap(client => latencyLines(arrivedOf(client), SLOWEST_ARRIVED)), y);
     const asDots = needsDots(this.compared), withMedian = asDots && this.clients.length === 1;
     for (const client of this.clients) {
-      const arrived = { ...client, latency: client.latency.filter(interval => interval[SLOWEST_ARRIVED] !== NEVER) };
       const style = withMedian ? "dots slowest" : `${asDots ? "dots" : "curve"} ${this.colourOf(client)}`;
-      strip.draw(style, (asDots ? latencyDots : latencyLines)(arrived, SLOWEST_ARRIVED), y);
+      strip.draw(style, (asDots ? latencyDots : latencyLines)(arrivedOf(client), SLOWEST_ARRIVED), y);
       this.latencies.push(strip.addFigure(style, client.name));
       if (withMedian) {
         const latency = client.latency.filter(interval => interval[MEDIAN] !== NEVER);
@@ -184,9 +214,6 @@ export class FlowStrips {
 
   /** @param {number} t */
   show(t) {
-    this.latencies.forEach((node, i) => {
-      const age = this.showsAge ? ageAt(this.clients[i], t) : null;
-      setText(node, !this.showsAge ? latencyAt(this.clients[i], t) : age ? formatLatency(age) : "");
-    });
+    this.latencies.forEach((node, i) => setText(node, (this.showsAge ? ageText : latencyAt)(this.clients[i], t)));
   }
 }

@@ -5,6 +5,8 @@ import { fontSize, make, svg } from "../common/dom.js";
 const START_UP_WIDTH = 4.2;
 /** In pixels. A shorter period or line would not be visible. */
 const MIN_WIDTH = 3;
+/** In pixels. A fault is a bar below the axis, because a grey area is the previous run. */
+const FAULT_HEIGHT = 3;
 
 /**
  * Appends an entry of a legend.
@@ -39,22 +41,22 @@ export class Strip {
   get height() { return this.plot.clientHeight; }
 
   /**
-   * Shades the start-up and the faults.
+   * Shades the start-up, and marks the faults.
    * @param {number} startUp the end of the start-up
    */
   drawBackground(startUp, faults = this.run.faults) {
     const { height } = this;
     if (startUp) this.shade("area start-up", 0, startUp, height);
-    for (const { start, end } of faults) this.shade("area in-fault", start, end ?? this.run.end, height);
+    for (const { start, end } of faults) this.shade("area in-fault", start, end ?? this.run.end, FAULT_HEIGHT, height);
     if (this.x(Math.min(startUp, this.until)) < START_UP_WIDTH * fontSize(this.plot)) return;
     make(this.plot, "span", "strip-note", "start-up");
   }
 
   /** @param {string} style @param {number} from @param {number} to @param {number} height */
-  shade(style, from, to, height) {
+  shade(style, from, to, height, y = 0) {
     if (from > this.until) return;
     const width = Math.max(MIN_WIDTH, this.x(Math.min(to, this.until)) - this.x(from));
-    svg(this.image, "rect", { x: this.x(from), width, height, class: style });
+    svg(this.image, "rect", { x: this.x(from), y, width, height, class: style });
   }
 
   /**
@@ -73,12 +75,23 @@ export class Strip {
   }
 
   /**
+   * Draws the previous run as grey areas below its lines. The time axis stays that of the current run.
+   * @param {number[][][]} lines @param {Scale} scale
+   */
+  drawBefore(lines, scale) {
+    const shown = lines.map(line => line.filter(([t]) => t <= this.run.end)).filter(line => line.length);
+    const floor = scale.domain()[0];
+    const polygons = shown.map(line => [[line[0][0], floor], ...line, [line[line.length - 1][0], floor]]);
+    if (polygons.length) this.draw("area before", polygons, scale);
+  }
+
+  /**
    * Adds a line's name on the right, and returns the element for its value.
    * @param {string} style @param {string} name
    */
-  addFigure(style, name) {
+  addFigure(style, name, value = "") {
     const row = make(this.figures, "p");
     addKey(row, style, name);
-    return make(row, "b");
+    return make(row, "b", "", value);
   }
 }
