@@ -116,7 +116,7 @@ def check_lesson_list(browser: Browser, address: str) -> None:
     click(browser, "[data-do=all-lessons]")
     assert len(listed()) > 200
     browser.find("#lesson-filter").send_keys(Keys.BACKSPACE, "Rack aware")
-    assert "R15-rack-loss.yaml" in listed() and len(listed()) < 10
+    assert any("rack-loss" in file for file in listed()) and len(listed()) < 10
 
 
 def check_own_file(browser: Browser, program: str) -> None:

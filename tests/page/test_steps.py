@@ -9,6 +9,7 @@ import tempfile
 
 import pytest
 
+EXERCISES = pathlib.Path(__file__).resolve().parents[2] / "scenarios" / "exercises"
 CLUSTER = """
 name: steps
 start: warm
@@ -55,6 +56,8 @@ FACTS = [
     ("C04-controlled-shutdown", "controlled", 1, ["gracefully"], []),
     # A problem is a step even without an event in the timeline.
     ("one-bad-record", "skip", 1, ["skips 1 record", "4 attempts"], ["without a fault", "whole run"]),
+    # A step has one count of the records out of key order, although they have two causes.
+    (str(EXERCISES / "02-status-goes-back.yaml"), "slow-broker", 1, ["65 records"], ["63"]),
     # The protocols differ in the partitions that pause.
     ("a-member-joins", "eager", 1, ["all members stop", "6 partitions"], []),
     ("a-member-joins", "cooperative", -2, ["Only orders-5", "billing/4"], ["members stop"]),
@@ -82,7 +85,8 @@ def page_of(scenario, variant=""):
             (folder / "steps.yaml").write_text(SCENARIOS[scenario])
             scenario = folder / "steps.yaml"
         options = ["--out", folder / "out", *(["--variant", variant] if variant else [])]
-        subprocess.run(["kafkasim", "run", scenario, *options], capture_output=True, check=True)
+        run = subprocess.run(["kafkasim", "run", scenario, *options], capture_output=True, check=False)
+        assert run.returncode == (1 if str(scenario).startswith(str(EXERCISES)) else 0), run.stderr
         return json.loads(next(folder.rglob("page.json")).read_text())
 
 

@@ -23,6 +23,7 @@ std::span<const Template> diagram_templates() {
       {"diagram.redelivered", "{count:record} {count?is|are} redelivered to group {group}[ ({total} so far)]"},
       {"diagram.backlog",
        "group {group} has a lag of {count:record}[, which grows by {growth}][, which shrinks by {decline}]"},
+      {"diagram.out-of-key-order", "group {group} processes records after a later record with the same key"},
       {"diagram.in-all", "in the whole run, {problem}"},
       {"diagram.at-times", "at times, {state}"},
       {"diagram.settling", "The traffic ends, and the cluster gets time to recover (the settle phase)"},

@@ -111,8 +111,15 @@ std::vector<StoryLine> step_lines(const Result& result) {
   std::vector<StoryLine> lines;
   for (const StoryLine& line : result.story) {
     const bool is_alone = lines.empty() || line.at - lines.back().at > kEffectOfEvent;
-    if (line.is_in_timeline() || ends_backlog(line) || (is_alone && shows_worst_problem(result, line)))
+    if (line.is_in_timeline() || ends_backlog(line)) {
       lines.push_back(line);
+    } else if (is_alone && shows_worst_problem(result, line)) {
+      lines.push_back(line);
+      // The line counts the records of one cause, and the step also states those of all causes.
+      if (const Problem& worst = result.problems.front();
+          worst.figure == Figure::out_of_key_order && worst.parts.size() > 1)
+        lines.back().events = story_clauses({"diagram.out-of-key-order", {{"group", worst.client}}});
+    }
   }
   if (result.monitoring == nullptr) return lines;
   for (const AlertFigures& alert : result.monitoring->alerts) {

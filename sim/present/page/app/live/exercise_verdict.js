@@ -1,5 +1,6 @@
 // The goals of an exercise. After a check, each has its outcome, and a failed one has a button for each failed run.
 import { addButton, make } from "../common/dom.js";
+import { keepUnitsAttached } from "../model/text.js";
 
 /** @param {Ticket} ticket */
 function budgetLabel({ budget, cost, settings }) {
@@ -47,7 +48,7 @@ export function showGoals(root, ticket, verdict, replay) {
       mark.setAttribute("role", "img");
       mark.setAttribute("aria-label", holds ? "Holds:" : "Fails:");
     }
-    item.append(label);
+    item.append(keepUnitsAttached(label));
     if (cells.every(cell => !cell.failed)) continue;
     const faults = make(item, "p", "choices");
     cells.forEach(({ failed, seed, measured, cause }, fault) => {
@@ -58,9 +59,9 @@ export function showGoals(root, ticket, verdict, replay) {
           other.setAttribute("aria-pressed", String(other === button));
         }
         item.appendChild(failure).textContent = "";
-        make(failure, "p", "is-harm", measured);
+        make(failure, "p", "is-harm", keepUnitsAttached(measured).replace(": ", ":\u00a0"));
         if (failed < ticket.seeds) make(failure, "p", "", `It fails with ${failed} of ${ticket.seeds} random seeds.`);
-        if (cause) make(failure, "p", "", cause);
+        if (cause) make(failure, "p", "", keepUnitsAttached(cause));
         replay(fault, seed, plays);
       };
       const button = addButton(faults, name, "replay", () => select(true), `${name} fails this goal. Replay that run.`);
