@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <optional>
 
-#include "sim/common/text/number_format.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
@@ -201,20 +200,19 @@ class DifferenceTable {
 
   std::string text(std::size_t column) const {
     const std::size_t baseline = baseline_column();
-    std::string text;
-    std::vector<std::string> absent;
+    std::string text, absent;
     for (const Row& row : rows_) {
       const std::optional<std::string>& value = row.values[column];
       if (baseline != kNone && column != baseline && value == row.values[baseline]) continue;
       if (!brief_ && value.value_or("null") == "null") continue;  // a client lists only the keys that it has
       if (!value)
-        absent.push_back(row.name);
+        absent += (absent.empty() ? "" : " or ") + row.name;
       else if (!value->empty())
         text += (text.empty() ? "" : ", ") + row.name + "=" + display_value(row.name, *value);
     }
     // An absent key is worth a mention only if nothing else tells the column from the others.
     if (absent.empty() || (!text.empty() && (baseline == kNone || baseline == column))) return text;
-    return text + (text.empty() ? "" : ", ") + "without " + joined(absent);
+    return text + (text.empty() ? "" : ", ") + "without " + absent;
   }
 
  private:
