@@ -5,7 +5,7 @@ Each line of standard input is: PAGE.html[#FRAGMENT] OUT.png WIDTH HEIGHT [dark]
 FRAGMENT is 2@13.6 (run 2 at 13.6 s), all@13, poster or card. `whole` captures the full height of the page.
 `unfolded` opens the details. SELECTOR captures only that element, at twice the resolution.
 
-The page `.` is free play in the playground, which the kafkasim on the PATH serves.
+The page `.` is the playground, which the kafkasim on the PATH serves, at the harm of its first challenge.
 """
 from __future__ import annotations
 
@@ -21,7 +21,8 @@ PLAYGROUND = "."
 
 def open_playground(browser: Browser) -> None:
     with served("kafkasim") as address:
-        visit(browser, f"{address}#free-play")
+        visit(browser, address, "#challenge [data-do=fault]")
+        browser.find("#challenge [data-do=fault]").click()
 
 
 def main() -> None:

@@ -15,7 +15,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool has_lessons(const fs::path& folder) { return folder != "studies" && folder != "course" && folder != "exercises"; }
+bool has_lessons(const fs::path& folder) {
+  return folder != "studies" && folder != "course" && folder != "exercises" && folder != "challenges";
+}
 
 std::set<fs::path> files_of(const fs::path& root, bool recordings) {
   std::set<fs::path> files;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/analysis/story/story.hpp"
+#include "sim/commands/engine/challenge_json.hpp"
 #include "sim/commands/engine/comparison_json.hpp"
 #include "sim/commands/engine/settings_edit.hpp"
 #include "sim/commands/engine/standalone_scenario.hpp"
@@ -245,6 +246,26 @@ EngineResponse handle_run(const JsonValue& request, EngineProgress progress) {
   return response;
 }
 
+EngineResponse handle_challenge(const JsonValue& request, EngineProgress progress) {
+  MemoryFiles files;
+  const RequestedScenario requested{request, files};
+  const LoadedFiles& loaded = requested.loaded();
+  if (!requested.is_valid())
+    return {exit_code::usage,
+            diagnostics_json(loaded.findings, render_within(loaded.findings, false, kDiagnosticColumns))};
+  const ScenarioPtr first = loaded.scenarios.front().front(), variant = requested.variants().front();
+  PageContents page;
+  page.runs.push_back({variant->variant, ""});
+  Result result = run_with_progress(with_challenge_goal(*variant), &page.runs.front().data, progress);
+  Result harm = variant == first ? result : run_with_progress(with_challenge_goal(*first), nullptr, progress);
+  EngineResponse response{exit_code::holds, challenge_json(*variant, harm, result)};
+  harm.shown.clear();
+  result.shown.clear();
+  page.runs.front().comparison = comparison_json({std::move(harm), "0"}, {std::move(result), "0"});
+  response.page = page_document(page);
+  return response;
+}
+
 EngineResponse handle_exercise(const JsonValue& request, EngineProgress progress) {
   MemoryFiles files;
   files.add(request["file"].string(), request["text"].string());
@@ -284,6 +305,7 @@ EngineResponse handle_engine_request(std::string_view request, EngineProgress pr
     const JsonValue parsed = JsonValue::parse(request);
     if (!parsed.is_object()) throw OutputError{"the request is not a JSON object"};
     if (parsed["changes"]) return handle_exercise(parsed, progress);
+    if (parsed["challenge"]) return handle_challenge(parsed, progress);
     return parsed["query"] ? handle_search(parsed) : handle_run(parsed, progress);
   } catch (const OutputError& error) {
     return engine_error(exit_code::usage, error.what());

@@ -9,6 +9,11 @@
 // `comparison` with it. If `run` is false, the scenario is only checked.
 // With "save": "NAME", the diagnostics also have `scenario`, the text from standalone_scenario().
 //
+// A challenge:
+//   {"file": "a.yaml", "text": "...", "variant": "", "challenge": true}
+// The page has the run of this variant, or of the first one, with a `comparison` to the first one. The diagnostics have
+// `challenge`: see challenge_json().
+//
 // An exercise:
 //   {"file": "a.yaml", "text": "...", "changes": ["NAME=VALUE"], "judge": true}
 // The diagnostics have `exercise`, the ticket with these changes. With `judge`, they also have `verdict`.

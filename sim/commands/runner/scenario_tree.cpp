@@ -71,7 +71,8 @@ Node tree_of_run(const Scenario& scenario, const std::string& text, const std::v
     if (!is_excluded_by_protocol(source, key) || is_excluded_by_protocol(common, key))
       apply_set(ignored, source, set, folder);
   }
-  for (const char* key : {"name", "seed", "about", "variants", "expect", "show", "ask", "sweep", "exercise"})
+  for (const char* key :
+       {"name", "seed", "about", "variants", "expect", "show", "ask", "sweep", "exercise", "challenge"})
     erase_field(source, key);
 
   Node root;

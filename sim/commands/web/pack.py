@@ -86,6 +86,8 @@ def playground_data(scenarios: pathlib.Path) -> dict[str, object]:
         "sources": [],
         "live": {"sets": [], "data": []},
         "runs": [],
+        "challenges": [{"file": file.name, "text": file.read_text()}
+                       for file in sorted((scenarios / "challenges").glob("*.yaml"))],
         "lessons": lessons(scenarios),
         "course": course(scenarios),
         "answers": answers(scenarios),

@@ -23,14 +23,17 @@ set(MODULES
     screen/record_markers screen/record_tour
     screen/playback screen/step_track screen/strip screen/flow_strips screen/queue_strips screen/verdict screen/comparison
     screen/step_sentence screen/space_key screen/player screen/first_screen screen/svg_copy screen/slides
+    challenge/record_history challenge/record_rows challenge/durability_measure challenge/order_measure
+    challenge/rebalance_measure challenge/lag_measure challenge/challenge_player challenge/challenge_dock
+    challenge/challenge_panel
     live/url_fragment live/engine live/editor live/editor_panel live/lessons live/scenario_changes
     live/scenario_history live/settings_table live/menu_actions live/menu_forms
     live/dock_settings live/dock live/exercise_settings live/exercise_verdict live/exercise_notes live/exercises
-    live/course_records live/course live/free_play live/playground live/rerun main)
+    live/challenges live/course_records live/course live/free_play live/playground live/rerun main)
 set(STYLES page details charts drawings diagram screen workspace
     live dock quiz course
     exercises lessons
-    record_tour record_keys)
+    record_tour record_keys challenge)
 
 set(program "")
 foreach(module ${MODULES})

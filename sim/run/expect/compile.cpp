@@ -10,6 +10,7 @@
 #include "sim/run/expect/type_check.hpp"
 #include "sim/scenario/expression/lexer.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/challenge.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/model/monitoring_spec.hpp"
 #include "sim/scenario/yaml/invalid_definitions.hpp"
@@ -341,6 +342,11 @@ void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnos
     for (const AnswerSpec& answer : ask.answers) lines(answer.lines, false);
   for (const ShowLine& line : scenario.show)
     compiled(line.text, line.place, scenario, diagnostics, false, true, faulty);
+  if (scenario.challenge) {
+    lines(scenario.challenge->goal, false);
+    for (const ShowLine& line : scenario.challenge->causes)
+      compiled(line.text, line.place, scenario, diagnostics, false, true, faulty);
+  }
   for (const ShowLine& line : scenario.curves) compiled_curve(line, scenario, diagnostics, faulty);
 }
 

@@ -282,6 +282,7 @@ struct SettingText {
 };
 
 struct Scenario;
+struct ChallengeSpec;
 struct MonitoringSpec;
 struct OutsideSpec;
 
@@ -436,6 +437,7 @@ struct Scenario {
   std::vector<Trait> labels;       // what the clients are, in words
   std::vector<AskSpec> ask;
   StepTexts step;
+  std::shared_ptr<const ChallengeSpec> challenge;  // null without that section
   std::vector<Trait> traits;           // of the variant, then of clients
   bool sets_a_codec = false;           // compression.type is written somewhere
   /// `slow` and a freeze do not reschedule the records of a poll(), as in journals of versions 1 to 7.

@@ -150,6 +150,7 @@ Scenario read_scenario(Context& context, const Node& root, const LoadOptions& op
   if (const Field* show = top.field("show")) scenario.show = read_show(context, show->value);
   if (const Field* ask = top.field("ask")) scenario.ask = read_ask(context, ask->value);
   read_presentation(context, root, scenario);
+  if (const Field* challenge = top.field("challenge")) read_challenge(context, challenge->value, scenario);
   complete_mirror(context, scenario);
   check_timeline(context, scenario.timeline, scenario.duration);
   warn_of_failing_keys(context, scenario);

@@ -114,6 +114,9 @@ std::vector<ShowLine> read_show(Context& context, const Node& node);
 /// Reads `plots` and `labels`.
 void read_presentation(Context& context, const Node& root, Scenario& scenario);
 
+/// The other sections have been read.
+void read_challenge(Context& context, const Node& node, Scenario& scenario);
+
 /// ask: questions to bet on, with the answers that are offered.
 std::vector<AskSpec> read_ask(Context& context, const Node& node);
 

@@ -34,7 +34,9 @@ class ErrorPlaces {
 void InvalidDefinitions::add(const Node& root, const std::vector<Diagnostic>& diagnostics) {
   const ErrorPlaces errors{diagnostics};
   for (const Field& section : root.fields) {
-    if (section.key == "expect" || section.key == "show" || section.key == "ask" || !errors.within(section)) continue;
+    if (section.key == "expect" || section.key == "show" || section.key == "ask" || section.key == "challenge" ||
+        !errors.within(section))
+      continue;
     if (section.key == "cluster") names_.insert("broker");
     const bool defines_names = section.key != "cluster" && section.key != "variants";
     if (errors.at(section.place) || (section.key == "timeline") != section.value.is_list()) {

@@ -1,6 +1,7 @@
 #include "sim/commands/cli/learn/playground.hpp"
 
 #include <filesystem>
+#include <set>
 
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/learn/answers.hpp"
@@ -64,7 +65,18 @@ void write_playground_exercises(JsonWriter& json, const std::string& first) {
   });
 }
 
+void write_playground_challenges(JsonWriter& json) {
+  std::set<std::filesystem::path> files;
+  for (const auto& entry : std::filesystem::directory_iterator{shipped("scenarios") / "challenges"})
+    if (entry.path().extension() == ".yaml") files.insert(entry.path());
+  json.key("challenges").begin_array();
+  for (const std::filesystem::path& file : files)
+    json.record({{"file", file.filename().string()}, {"text", read_file(file)}});
+  json.end_array();
+}
+
 void write_playground_fields(JsonWriter& json) {
+  write_playground_challenges(json);
   const Course course = shipped_course();
   json.key("lessons").list(shipped_lessons(), [&](const auto& lesson) { write_playground_lesson(json, lesson); });
   json.key("course").list(course.steps, [&](const auto& step) { write_playground_step(json, course, step); });

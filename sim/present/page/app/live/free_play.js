@@ -1,5 +1,6 @@
 // Free play: its start cluster, the clusters of released links, and the scenario files that the user opens.
 import { addButton, make } from "../common/dom.js";
+import { isChallenge } from "./challenges.js";
 import { engineError } from "./scenario_history.js";
 
 /** @type {Headline} */
@@ -19,11 +20,13 @@ export class FreePlay {
   /**
    * @param {import("./rerun.js").RerunController} rerun
    * @param {(lesson: Lesson) => void} open Leads to a scenario that the user has opened.
+   * @param {(source: {file: string, text: string}) => void} openChallenge
    */
-  constructor(rerun, open) {
+  constructor(rerun, open, openChallenge) {
     const { data, history } = rerun;
     this.rerun = rerun;
     this.open = open;
+    this.openChallenge = openChallenge;
     this.clusters = data.playground ? clustersOf(data.playground) : [];
     /** @type {Lesson | null} The scenario to which "Free play" returns. Null is that of the page's own runs. */
     this.home = data.runs.length ? null : this.clusters[0];
@@ -88,6 +91,7 @@ export class FreePlay {
         .map(({ file, line, column, message }) => `${line ? `${file}:${line}:${column}` : file}: ${message}`);
       return reject(errors.length ? errors : [engineError(response)]);
     }
+    if (isChallenge(source.text)) return this.openChallenge(source);
     this.home = { ...source, data, topic: "playground", question: "" };
     return this.open(this.home);
   }

@@ -111,7 +111,7 @@ interface ExerciseVerdict {
   goals: { label: string; cells: GoalCell[] }[];
 }
 interface GoalCell { checked: boolean; failed: number; seed: number; measured: string; cause: string }
-type EngineRequest = RunRequest | SearchRequest | ExerciseRequest;
+type EngineRequest = RunRequest | ChallengeRequest | SearchRequest | ExerciseRequest;
 interface ExerciseRequest { file: string; text: string; changes: string[]; judge: boolean }
 interface PageData { exercises?: ListedExercise[]; first_exercise?: string }
 interface Diagnostics { exercise?: Ticket; verdict?: ExerciseVerdict }

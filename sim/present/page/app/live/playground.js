@@ -1,5 +1,6 @@
-// The playground: its navigation bar, and the switch between free play, the course, the exercises and the lessons.
+// The playground: its navigation bar, and the switch between the challenges, free play and its other views.
 import { addButton, byId, make } from "../common/dom.js";
+import { Challenges, isChallenge } from "./challenges.js";
 import { CoursePanel } from "./course.js";
 import { EngineClient } from "./engine.js";
 import { ExercisePanel } from "./exercises.js";
@@ -20,16 +21,21 @@ export class Playground {
       history.pushState(null, "", "#");
       this.open(lesson);
     };
-    this.freePlay = new FreePlay(rerun, open);
+    this.freePlay = new FreePlay(rerun, open, source => this.navigate(this.challenges.addOwn(source)));
     const steps = data.course || [];
     /** @type {Lesson[]} The scenarios that a link can name. */
     this.scenarios = [...lessons, ...steps.map(step => ({ ...step, topic: step.chapter, question: step.title }))];
     this.scenarios.push(...this.freePlay.clusters);
     document.body.classList.add("playground");
     this.navigation = this.createNavigation();
+    this.challenges = new Challenges(this, FREE_PLAY);
     this.course = new CoursePanel(byId("course"), byId("start"), steps, new EngineClient(engine.packed));
     this.exercises = new ExercisePanel(byId("exercises"), data, new EngineClient(engine.packed));
-    if (data.first_exercise && !location.hash) history.replaceState(null, "", "#exercises");
+    const [source] = data.sources;
+    // With a variant or a setting, the user asks for a run of the scenario.
+    const isOwnChallenge = data.runs.length > 1 && source && isChallenge(source.text) && !data.live?.sets.length;
+    const ownView = isOwnChallenge ? this.challenges.addOwn(source) : data.first_exercise && "exercises";
+    if (ownView && !location.hash) history.replaceState(null, "", `#${ownView}`);
     showLessons(byId("lessons"), lessons, open);
     showSearch(byId("lessons"), makeSearch(new EngineClient(engine.packed), data), open, file => {
       this.course.open(steps.findIndex(step => step.file === file));
@@ -63,11 +69,14 @@ export class Playground {
     else if (encodedSpec || !location.hash.includes("@")) this.rerun.restore(encodedSpec);
   }
 
-  /** Opens the view that the URL fragment names, or else free play. */
+  /** @param {string} view */
+  hidesReport(view) { return Object.keys(VIEWS).includes(view) || !!this.challenges.find(view); }
+
+  /** Opens the view that the URL fragment names. Without one, it opens the page's own run or the first challenge. */
   async openStartView() {
-    const view = location.hash.slice(1);
-    this.showView(view in VIEWS ? view : FREE_PLAY);
-    if (!(view in VIEWS)) await this.freePlay.resume();
+    const view = location.hash.slice(1) || (this.rerun.ownSources.length ? FREE_PLAY : this.challenges.list[0].id);
+    this.showView(this.hidesReport(view) ? view : FREE_PLAY);
+    if (!this.hidesReport(view)) await this.freePlay.resume();
   }
 
   /** @param {Lesson | null} lesson */
@@ -79,7 +88,8 @@ export class Playground {
   /** @param {string} view */
   showView(view) {
     document.body.dataset.start = view;
-    document.body.classList.toggle("choosing", view in VIEWS);
+    document.body.classList.toggle("choosing", this.hidesReport(view));
+    this.challenges.show(view);
     byId("lessons").hidden = view !== "lessons" && view !== "search";
     for (const button of this.navigation.querySelectorAll("button")) {
       button.setAttribute("aria-pressed", String(button.dataset.do === view));

@@ -2,7 +2,7 @@
 
 const TEXT_FIELDS = "textarea, input:not([type=checkbox], [type=radio], [type=range], [type=file])";
 
-/** @param {{root: HTMLElement, run?: Run, togglePlay: () => void}} screen */
+/** @param {{root: HTMLElement, run?: unknown, togglePlay: () => void}} screen */
 export function playOnSpace(screen) {
   /** @param {KeyboardEvent} event */
   const handle = event => {

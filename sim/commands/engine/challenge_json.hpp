@@ -1,0 +1,19 @@
+// Judges a variant of a challenge, and describes it for the playground.
+#pragma once
+
+#include <string>
+
+#include "sim/commands/runner/load.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+
+/// The variant with the goal in place of its expectations, and the times of the causes in place of `show`. Throws
+/// OutputError if it is no challenge.
+ScenarioPtr with_challenge_goal(const Scenario& variant);
+
+/// Returns {"challenge": ...}; sim/present/page/app/challenge/challenge.d.ts has its type. `harm` is the run of the
+/// first variant. Both runs come from with_challenge_goal().
+std::string challenge_json(const Scenario& variant, const Result& harm, const Result& result);
+
+}  // namespace kafkasim::sim
