@@ -13,7 +13,7 @@ const LABELS_WIDTH = 128, LONG_LABELS_WIDTH = 190;
 const MAX_NAME_IN_BOX = 17;
 /** Longer details of a broker are cut. */
 const MAX_DETAILS_WIDTH = 130;
-const MIN_PITCH = 40, MAX_PITCH = 124, USUAL_CELL_HEIGHT = 42, CELL_GAP = 8;
+const MIN_PITCH = 38, MAX_PITCH = 124, USUAL_CELL_HEIGHT = 42, CELL_GAP = 8;
 /** With more brokers, the lanes need labels, and then the state has no space. */
 const MAX_UNLABELLED_COLUMNS = 5, MAX_COLUMNS_WITH_STATE = 6;
 

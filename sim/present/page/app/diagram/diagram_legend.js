@@ -13,7 +13,7 @@ const EXPLANATIONS = {
   committed: "◆ committed offset",
   sums: "► ◆ of several partitions: sums",
   late: "late: after a later record of its key (or producer)",
-  backlog: "lag: unread, in progress, or to be processed again",
+  backlog: "lag: unread, in progress, or to process again",
   offsets: "The number above a record is its offset.",
 };
 const SELF_EVIDENT = ["flow", "idle", "leader", "follower"];
@@ -36,8 +36,10 @@ function drawSymbol(scene, pen, name, x) {
  */
 export function drawLegend(scene, top) {
   const { width } = scene.plan;
-  const items = LABELS.filter(([name]) => scene.symbols.has(name)).map(([name, label]) => {
-    const text = name === "unread" ? scene.lagText() : label;
+  const { symbols } = scene;
+  const lag = symbols.has("unread") && symbols.delete("backlog") ? EXPLANATIONS.backlog : scene.lagText();
+  const items = LABELS.filter(([name]) => symbols.has(name)).map(([name, label]) => {
+    const text = name === "unread" ? lag : label;
     const indent = name in EXPLANATIONS ? 0 : SYMBOL_WIDTH + SYMBOL_GAP;
     return { name, text, indent, w: Math.min(textWidth(text, MIN_SIZE) + 1, width - indent - ITEM_GAP) };
   });

@@ -9,9 +9,9 @@ import { isBlocked } from "./scene.js";
 import { drawSettingButton } from "./setting_buttons.js";
 import { countText, drawLine, leastWidth, lineIn } from "./text_line.js";
 
-const HEADER_HEIGHT = 34, LINE_HEIGHT = 19, PANEL_GAP = 6, CARD_GAP = 4, INSET = 5, SWAP_WIDTH = 28, PORT_PITCH = 44;
+const HEADER_HEIGHT = 34, LINE_HEIGHT = 18, PANEL_GAP = 6, CARD_GAP = 4, INSET = 5, SWAP_WIDTH = 28, PORT_PITCH = 44;
 /** The distance between member cards with one line, with two lines, and with all lines. */
-const SMALL_PITCH = 30, MIN_PITCH = 47, MAX_PITCH = 72;
+const SMALL_PITCH = 30, MIN_PITCH = 44, MAX_PITCH = 72;
 const TEXT_PADDING = 8, MAX_SMALL_CARDS = 3, MAX_LIST_LENGTH = 20, MAX_LARGE_NAME = 12;
 const TITLES = { classic: "Group", consumer: "Group", share: "Share group", manual: "Consumer" };
 /** @type {["late" | "redelivered" | "skipped" | "never_processed", string][]} */

@@ -92,7 +92,6 @@ export class FlowStrips {
     if (this.showsAge) this.drawAge();
     else if (worst.some(client => client.latency.length || client.marks.length)) this.drawLatency();
     if (worst.some(client => client.waiting.length)) this.drawLag();
-    if (run.faults.some(fault => fault.start <= until)) this.keys.set("fault", "curve in-fault");
     for (const [label, style] of this.keys) addKey(legend, style, label);
     const count = clientCount(run, worst[0].kind);
     if (count > worst.length) make(legend, "span", "", `${worst.length} of ${count} ${worst[0].kind}s`);
@@ -125,8 +124,7 @@ export class FlowStrips {
     strip.drawBefore(this.before.map(waitingLine), y);
     if (hasAreas) this.drawPlaces(strip, y);
     else this.drawLines(strip, y);
-    if (hasAreas && this.before.length === 1) strip.addFigure("area before", "before", this.peakOf(this.before[0]));
-    else if (this.before.length) this.keys.set("before", "area before");
+    if (this.before.length > Number(hasAreas)) this.keys.set("before", "area before");
   }
 
   /**
@@ -159,7 +157,9 @@ export class FlowStrips {
     for (const { style, polygon } of areas) strip.draw(style, [polygon], y);
     if (this.showsGroups) strip.addFigure("area in-log", "lag", this.peakOf(client));
     const hasFigure = !this.showsGroups || waitsInProducer(client);
-    if (hasFigure) strip.addFigure("area in-producer", "in the producer", this.peakOf(client, peakInProducer(client)));
+    if (hasFigure) strip.addFigure("area in-producer", "in producer", this.peakOf(client, peakInProducer(client)));
+    if (this.before.length === 1)
+      strip.addFigure("area before", this.showsGroups ? "lag before" : "before", this.peakOf(this.before[0]));
     for (const { style, label } of areas)
       if (style.endsWith("in-consumer") || style.endsWith("in-producer") && !hasFigure) this.keys.set(label, style);
   }

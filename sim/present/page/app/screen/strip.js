@@ -5,8 +5,6 @@ import { fontSize, make, svg } from "../common/dom.js";
 const START_UP_WIDTH = 4.2;
 /** In pixels. A shorter period or line would not be visible. */
 const MIN_WIDTH = 3;
-/** In pixels. A fault is a bar below the axis, because a grey area is the previous run. */
-const FAULT_HEIGHT = 3;
 
 /**
  * Appends an entry of a legend.
@@ -41,22 +39,22 @@ export class Strip {
   get height() { return this.plot.clientHeight; }
 
   /**
-   * Shades the start-up, and marks the faults.
-   * @param {number} startUp the end of the start-up
+   * Shades the start-up and the faults.
+   * @param {number} startUp the end of the start-up @param {Fault[]} faults
    */
-  drawBackground(startUp, faults = this.run.faults) {
+  drawBackground(startUp, faults = []) {
     const { height } = this;
     if (startUp) this.shade("area start-up", 0, startUp, height);
-    for (const { start, end } of faults) this.shade("area in-fault", start, end ?? this.run.end, FAULT_HEIGHT, height);
+    for (const { start, end } of faults) this.shade("area in-fault", start, end ?? this.run.end, height);
     if (this.x(Math.min(startUp, this.until)) < START_UP_WIDTH * fontSize(this.plot)) return;
     make(this.plot, "span", "strip-note", "start-up");
   }
 
   /** @param {string} style @param {number} from @param {number} to @param {number} height */
-  shade(style, from, to, height, y = 0) {
+  shade(style, from, to, height) {
     if (from > this.until) return;
     const width = Math.max(MIN_WIDTH, this.x(Math.min(to, this.until)) - this.x(from));
-    svg(this.image, "rect", { x: this.x(from), y, width, height, class: style });
+    svg(this.image, "rect", { x: this.x(from), width, height, class: style });
   }
 
   /**
