@@ -159,6 +159,10 @@ def check_lag(session: Session) -> None:
     assert before > 2900 and after > 2900 and not browser.text("#headline :is(.is-fixed, .is-harm)")
     change_settings(browser, "orders", "partitions-4")
     assert int(compared(browser)["lag, peak"][1]) < 100 and browser.text("#headline .is-fixed")
+    strip = "#screen .strip:has(.in-log)"
+    earlier = browser.run(f"return document.querySelector('{strip} path.before').getBBox().height")
+    assert earlier > 20 and f"{after:,}" in browser.text(f"{strip} .strip-figures")
+    assert int(browser.text(f"{strip} .strip-top").replace(",", "")) >= after
 
 
 def check_missing_records(session: Session) -> None:
