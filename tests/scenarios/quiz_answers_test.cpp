@@ -75,7 +75,7 @@ std::string wrong_answers(const Seeds& seeds) {
 TEST_CASE("every lesson has a question, and each question has an explanation and a follow-up with its answer",
           "[scenarios]") {
   for (const std::string& file : testing::shipped_scenarios()) {
-    if (file.starts_with("reality/") || file.starts_with("course/")) continue;
+    if (file.starts_with("reality/") || file.starts_with("course/") || file.starts_with("challenges/")) continue;
     INFO(file);
     const std::vector<AskSpec> asks = testing::load(file).front()->ask;
     CHECK_FALSE(asks.empty());

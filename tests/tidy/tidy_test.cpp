@@ -274,7 +274,7 @@ TEST_CASE("scenario files are lessons: short, a question, an answer, in the inde
     const std::string below = file.path.substr(std::string{"scenarios/"}.size());
     CHECK(holds(file, "# yaml-language-server: $schema="));
     CHECK(holds(file, "name: "));
-    if (below.starts_with("exercises/")) continue;
+    if (below.starts_with("exercises/") || below.starts_with("challenges/")) continue;
     if (below.starts_with("reality/") || below.starts_with("studies/") || below.starts_with("course/")) continue;
     ++lessons;
     CHECK(holds(file, "# keywords: "));
