@@ -11,6 +11,8 @@ import { formatCount, formatLatency } from "../model/text.js";
 import { Strip, addKey } from "./strip.js";
 
 const MAX_CLIENTS = 3;
+/** A peak that lies between two samples is called brief, unless it has only this many records. */
+const FEW_RECORDS = 20;
 /** The height in pixels of the bar that marks records which never arrive. */
 const MARK_HEIGHT = 6;
 /** In seconds. The axis reaches at least MIN_TOP, so that a normal latency looks low. */
@@ -133,8 +135,9 @@ export class FlowStrips {
    */
   peakOf(client, count = peakWaiting(client)) {
     if (this.until < Infinity) return "";
-    const afterStartUp = count === peakWaiting(client) && client.start_up_end_s && mostWaiting(client, false) > count;
-    return `peak ${formatCount(count)}${afterStartUp ? " after start-up" : ""}`;
+    const drawn = count === peakWaiting(client) ? mostWaiting(client, false) : count;
+    const afterStartUp = client.start_up_end_s && drawn > count ? " after start-up" : "";
+    return `${count > 2 * drawn + FEW_RECORDS ? "brief " : ""}peak ${formatCount(count)}${afterStartUp}`;
   }
 
   /** @param {Strip} strip @param {Scale} y */
