@@ -33,7 +33,7 @@ variants:
     timeline: [{ at: 4s..6s, crash: indexer/2 }]
 expect:
   - The group does not rebalance: { deploy: rebalances(indexer) == 0 }
-  - The pauses of all partitions add up to less than 30 s: { scale-out: paused_partition_seconds(indexer) < 30s }
+  - The pauses of all partitions add up to less than 45 s: { scale-out: paused_partition_seconds(indexer) < 45s }
   - No partition pauses for 35 s: { crash: rebalance_pause(indexer) < 35s }
 exercise:
   chapter: Lag and backpressure
@@ -56,8 +56,9 @@ exercise:
   tempting: { static: true, session.timeout.ms: 300000, partition.assignment.strategy: cooperative-sticky }
   explanation: >-
     A static member keeps its partitions across a restart that is shorter than the session timeout. The same timeout
-    delays the reaction to a crash, so it has an upper limit too. A cooperative rebalance pauses only the partitions
-    that move to the new member.
+    delays the reaction to a crash, so it has an upper limit too. A cooperative rebalance revokes only the partitions
+    that move to the new member. Their two old owners flush, which also pauses their other partitions. The other two
+    indexers keep consuming.
   interview: >-
     Static members restart without a rebalance if they return within the session timeout, and a cooperative rebalance
     revokes only the partitions that move.

@@ -7,10 +7,11 @@ about: |
   The group rebalances. Here a consumer needs 2 s in onPartitionsRevoked, for example to flush its state. Eager members
   revoke all their partitions, so all six pause for those 2 s, although only one moves. If the join falls between their
   heartbeats, some wait up to 3 s more. A cooperative rebalance revokes only the partition that moves. Its old owner is
-  busy for 2 s, and the other two members keep consuming. The cost is a second round, which assigns the partition one
-  heartbeat.interval.ms (3 s) after the first. That partition usually pauses for longer than in the eager rebalance, and
-  a few of its records can be redelivered. Static membership changes nothing for a new member. The consumer protocol
-  (KIP-848) also revokes only that partition. The new member gets it with a heartbeat, up to 5 s after the listener.
+  in the listener for 2 s, which also pauses the partition that it keeps. The other two members keep consuming. The cost
+  is a second round, which assigns the revoked partition one heartbeat.interval.ms (3 s) after the first. That partition
+  usually pauses for longer than in the eager rebalance, and a few of its records can be redelivered. Static membership
+  changes nothing for a new member. The consumer protocol (KIP-848) also revokes only one partition, and pauses two. The
+  new member gets its partition with a heartbeat, up to 5 s after the listener.
 start: warm
 duration: 30s
 topics:
@@ -32,10 +33,10 @@ expect:
   - eager: paused_partition_seconds(billing) >= 12s  # six partitions
   - cooperative: [rebalances(billing) == 2, "moved(billing, 3) == 1", "rebalance_pause(billing, orders-0) == 0s"]
   - cooperative: rebalance_pause(billing) between 2.7s and 3.5s
-  - cooperative: paused_partition_seconds(billing) between 2.7s and 3.5s  # one partition
+  - cooperative: paused_partition_seconds(billing) between 4.7s and 5.5s  # and 2 s for the one that stays
   - static: [rebalances(billing) == 1, paused_partition_seconds(billing) >= 12s]
   - kip-848: [rebalances(billing) == 1 after newcomer, redelivered(billing) == 0]
-  - kip-848: paused_partition_seconds(billing) between 2s and 7.2s after newcomer  # the listener and up to 5 s
+  - kip-848: paused_partition_seconds(billing) between 4s and 9.2s after newcomer  # twice 2 s, and up to 5 s
   - redelivered(billing) < 150
   - unread(billing) == 0
 show:
@@ -50,10 +51,15 @@ ask:
     until: newcomer
     variant: cooperative
     answers:
-      - only the one that moves, for about 3 s: paused_partition_seconds(billing) between 2.7s and 3.5s
+      - only the one that moves, for about 3 s:
+          - moved(billing, 3) == 1
+          - rebalance_pause(billing) between 2.7s and 3.5s
+          - paused_partition_seconds(billing) between 4.7s and 5.5s
       - only the one that moves, for a few milliseconds: paused_partition_seconds(billing) < 1s
       - all six, once in each of two rounds: rebalance_pause(billing, orders-0) > 0s
-    overlooked: The first round revokes only the partition that moves. The second assigns it, one heartbeat later.
+    overlooked: >-
+      The first round revokes only the partition that moves. The second assigns it, one heartbeat later. The old owner's
+      other partition pauses during the listener.
     next: When is a cooperative rebalance better than an eager one?
     next.answer: >-
       A cooperative rebalance is better when a rebalance listener or a member is slow, because the other members keep

@@ -173,7 +173,8 @@ def drawing_errors(browser: Browser) -> list[str]:
 def both_pictures(browser: Browser, page: pathlib.Path) -> Facts:
     yield "the order has breaks and four rows", bool(count(browser, ".order-column .breaks-order")) and count(
         browser, ".order-row") == 8
-    yield "the kept partitions have their own colour", bool(count(browser, ".pause-row .is-busy"))
+    yield "the kept partitions are paused too", count(browser, ".pause-row .is-paused") > 2 and not count(
+        browser, ".pause-row .is-busy")
     yield "the join is drawn once", count(browser, ".pause-entry") == count(browser, ".pause-head .pause-entry") == 1
     browser.open(page, keep_quiz=True)
     browser.unfold()

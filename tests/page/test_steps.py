@@ -20,6 +20,7 @@ consumers: { mail: { topics: [orders], %s } }
 timeline: [%s]
 """
 ONE, THREE = "[[1, 2, 3]]", "[[1, 2, 3], [2, 3, 1], [3, 1, 2]]"
+COOPERATIVE = "config: { partition.assignment.strategy: cooperative-sticky }"
 SCENARIOS = {
     "slow": CLUSTER % ("20s", ONE, "1", "members: 1", "{ at: 5s, slow: mail/1, process: 50ms }"),
     "idle": CLUSTER % ("10s", THREE, "all", "members: 5", ""),
@@ -27,6 +28,9 @@ SCENARIOS = {
     "joins": CLUSTER % ("30s", ONE, "all", "members: 1, process: 25ms", "{ at: 2s, join: mail, members: 2 }"),
     "isolated": CLUSTER % ("20s", ONE, "1", "members: 1", "{ at: 5s, isolate: broker 1, except: clients }"),
     "listener": CLUSTER % ("15s", THREE, "all", "members: 2, on.assigned: 2s", "{ at: 5s, join: mail }"),
+    "no-listener": CLUSTER % ("15s", THREE, "all", "members: 2, " + COOPERATIVE, "{ at: 5s, join: mail }"),
+    "cooperative-listener": CLUSTER % ("20s", THREE, "all", "members: 2, on.assigned: 2s, " + COOPERATIVE,
+                                       "{ at: 5s, join: mail }"),
     "split": CLUSTER % ("60s", ONE, "1", "members: 1",
                         "{ at: 5s, partition: [[broker 1], [broker 2, broker 3, controller]] }"),
     "three-causes": CLUSTER % ("70s", THREE, "all", "members: 3, process: 5ms, config: { session.timeout.ms: 10000 }",
@@ -60,8 +64,9 @@ FACTS = [
     (str(EXERCISES / "02-status-goes-back.yaml"), "slow-broker", 1, ["65 records"], ["63"]),
     # The protocols differ in the partitions that pause.
     ("a-member-joins", "eager", 1, ["all members stop", "6 partitions"], []),
-    ("a-member-joins", "cooperative", -2, ["Only orders-5", "billing/4"], ["members stop"]),
-    ("a-member-joins", "kip-848", -2, ["Only orders-1", "billing/4"], ["members stop"]),
+    ("a-member-joins", "cooperative", -2, ["orders-5 paused", "billing/4", "orders-2 also"], ["Only", "members stop"]),
+    ("a-member-joins", "kip-848", -2, ["orders-1 paused", "billing/4", "orders-0 also"], ["Only", "members stop"]),
+    ("no-listener", "", -2, [r"Only orders-\d paused", "mail/3"], ["also paused", "pause ends"]),
     # A pause includes the listener of the new owner, as in the summary.
     ("listener", "", -1, [r"paused .* for 2(\.\d)? s"], [r"for [\d.]+ ms"]),
     ("librdkafka-offset-store", "librdkafka", 3, ["removes consumer"], ["has not expired"]),
@@ -122,6 +127,24 @@ def test_the_settle_phase_is_one_step(scenario, variant):
     page = page_of(scenario, variant)
     kinds = [step["kind"] for step in page["diagram"]["steps"] if step["t"] >= page["timeline_end"]]
     assert kinds == ["event", "result"]
+
+
+@pytest.mark.parametrize(("scenario", "variant"),
+                         [("listener", ""), ("cooperative-listener", ""), ("a-member-joins", "eager")])
+def test_a_step_shows_the_pause_and_a_later_one_its_end(scenario, variant):
+    page = page_of(scenario, variant)
+    (pauses,) = (group["pauses"] for group in page["delivery"].values())
+    partitions = {pause[2] for pause in pauses}
+
+    def paused_in(frame):
+        return {partition for begin, end, partition, _ in pauses if begin <= frame["t"] < end}
+
+    frames = page["diagram"]["frames"]
+    shown = [frames[step["frame"]] for step in page["diagram"]["steps"][:-1]]
+    assert partitions in [paused_in(frame) for frame in shown]
+    assert shown[-1]["t"] >= max(pause[1] for pause in pauses)
+    assert all(paused_in(frame) == partitions for frame in frames if "all members stop " in frame["text"])
+    assert not any("Only orders" in frame["text"] for frame in frames)
 
 
 def test_only_a_lesson_ends_with_an_answer():

@@ -324,22 +324,6 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
   analyzer.add(std::move(finding));
 }
 
-// rebalance_pause leaves out the time in on.assigned, so it can have another longest pause with another cause.
-void find_pause_until_assignment(Analyzer& analyzer, std::int32_t group) {
-  const View& view = analyzer.index.view;
-  const GroupHistory& history = view.history().group(GroupId{group});
-  if (!analyzer.fails_check_of("rebalance_pause", history.name)) return;
-  const std::vector<Rebalance::Pause> pauses = pauses_of(view, history, PauseEnd::assignment);
-  if (pauses == pauses_of(view, history)) return;
-  OutageWindow longest;
-  for (const Rebalance::Pause& pause : pauses)
-    if (pause.end - pause.begin > longest.length()) longest = {0, pause.partition, pause.begin, pause.end};
-  Finding finding = pause_finding(analyzer, group, pauses, longest);
-  finding.weight = 0;
-  finding.only_for = "rebalance_pause";
-  analyzer.add(std::move(finding));
-}
-
 void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
   static constexpr std::string_view kCalls[] = {"send()",
                                                 "flush()",
@@ -405,7 +389,6 @@ void find_stalls(Analyzer& analyzer) {
   for (std::int32_t group = 0; group < std::ssize(analyzer.facts.groups); ++group) {
     find_consumer_stalls(analyzer, group);
     find_pauses(analyzer, group);
-    find_pause_until_assignment(analyzer, group);
   }
   for (const WaitRoot& root : analyzer.facts.waits.roots)
     if (analyzer.wait(root.wait).kind == WaitKind::call) find_blocked_calls(analyzer, root);

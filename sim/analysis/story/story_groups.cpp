@@ -5,7 +5,7 @@
 #include "sim/analysis/story/narration.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 

@@ -35,7 +35,7 @@
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/outside_history.hpp"
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/observers.hpp"
 

@@ -38,7 +38,7 @@ constexpr StartUpRow kStartUpRows[] = {
     {"max(lag(", "))", [](const StartUpFigures& of) { return of.max_lag.value_or(-1); }},
     {"max(backlog(", "))", [](const StartUpFigures& of) { return of.max_backlog; }},
     {"rebalances(", ")", [](const StartUpFigures& of) { return of.rebalances; }},
-    {"rebalance_pause(", ")", [](const StartUpFigures& of) { return nanoseconds(of.rebalance_pause); }},
+    {"rebalance_pause(", ")", [](const StartUpFigures& of) { return nanoseconds(of.pause); }},
     {"partition_pause(", ")", [](const StartUpFigures& of) { return nanoseconds(of.pause); }}};
 
 struct StartUpSource {

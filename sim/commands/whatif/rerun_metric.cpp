@@ -112,7 +112,7 @@ std::string expression_of(const MetricRow& row, const Symptom& symptom, const Fi
   // An expectation on the delivery has its own metric.
   if (symptom.expectation && text.starts_with("time_to_processed(") && row.finding != FindingType::processed_late)
     return "";
-  if (!finding.only_for.empty() && (text.starts_with("first_delivery(") || text.starts_with("partition_pause(")))
+  if (!finding.only_for.empty() && text.starts_with("first_delivery("))
     text.replace(0, text.find('('), finding.only_for);
   for (const auto& [placeholder, value] : values) {
     const std::size_t at = text.find(placeholder);

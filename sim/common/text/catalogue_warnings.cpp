@@ -83,7 +83,6 @@ constexpr Template kWarningTemplates[] = {
     {"warning.only.produce-latency", "{metric}() ends with the acknowledgement, and not at a consumer", "metric"},
     {"warning.only.until-poll", "{metric}() ends when poll() returns the record, before its processing", "metric"},
     {"warning.only.all-partitions", "a record of any partition ends a {metric}()", "metric"},
-    {"warning.only.until-assignment", "{metric}() leaves out the time in the rebalance listener", "metric"},
     {"warning.only.outstanding", "{metric}() counts only the time in which a producer had records for the partition",
      "metric"},
     {"warning.only.after-repair", "only after the traffic has ended, when the simulator repairs the remaining faults",

@@ -96,13 +96,13 @@ void write_pause_row(JsonWriter& json, const PauseRow& row) {
   json.key("owners").begin_array();
   for (const PauseRow::Owner& owner : row.owners) json.row({picture_time(owner.since), member_label(owner.member)});
   json.end_array();
-  for (const std::vector<PauseRow::Period>* periods : {&row.pauses, &row.busy}) {
-    json.key(periods == &row.pauses ? "pauses" : "busy").begin_array();
-    for (const PauseRow::Period& period : *periods)
-      json.row({picture_time(period.begin), picture_time(period.end), short_duration(period.end - period.begin),
-                period.wait ? period.wait.text() : ""});
-    json.end_array();
-  }
+  json.key("pauses").begin_array();
+  for (const PauseRow::Period& pause : row.pauses)
+    json.row({picture_time(pause.begin), picture_time(pause.end), short_duration(pause.end - pause.begin),
+              pause.wait ? pause.wait.text() : ""});
+  json.end_array();
+  json.key("busy").begin_array();  // a released field, which only the results of earlier releases fill
+  json.end_array();
   json.end_object();
 }
 

@@ -404,7 +404,7 @@ void write_start_ups(JsonWriter& json, const Result& result) {
                  {"max_lag", of.max_lag},
                  {"max_backlog", of.max_backlog},
                  {"rebalances", of.rebalances},
-                 {"pause_s", in_seconds(of.rebalance_pause)},
+                 {"pause_s", in_seconds(of.pause)},
                  {"partition_pause_s", in_seconds(of.pause)},
                  {"first_delivery_p50_ms", in_millis(of.latency.p50)},
                  {"first_delivery_p99_ms", in_millis(of.latency.p99)},

@@ -7,7 +7,7 @@
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/log_tracker.hpp"
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/world.hpp"
 

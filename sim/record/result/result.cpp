@@ -326,15 +326,17 @@ class Filler {
     for (const Rebalance& one : history.rebalances)
       result.rebalances.push_back(
           {{one.begin, one.end}, std::string{reason_name(one.reason)}, one.generation.value(), one.members, {}});
-    // Each stands with the rebalance that ended it; where none did, with the one before.
-    for (const Rebalance::Pause& pause : pauses_of(view_, history, PauseEnd::assignment)) {
-      const auto after = std::find_if(result.rebalances.begin(), result.rebalances.end(),
-                                      [&](const RebalanceFigures& one) { return one.span.begin > pause.end; });
-      if (after == result.rebalances.begin()) continue;
-      std::prev(after)->pauses.emplace_back(view_.names().name(pause.partition), Span{pause.begin, pause.end});
+    // Each stands with the rebalance that ended it; where none did, with the one before. The next rebalance can begin
+    // while the owner is in onPartitionsAssigned.
+    for (const Rebalance::Pause& pause : pauses_of(view_, history)) {
+      const std::string partition = view_.names().name(pause.partition);
+      result.pauses.push_back({partition, {pause.begin, pause.end}, pause.on_assigned});
+      const auto after =
+          std::find_if(result.rebalances.begin(), result.rebalances.end(),
+                       [&](const RebalanceFigures& one) { return one.span.begin > pause.end - pause.on_assigned; });
+      if (after != result.rebalances.begin())
+        std::prev(after)->pauses.emplace_back(partition, Span{pause.begin, pause.end});
     }
-    for (const Rebalance::Pause& pause : pauses_of(view_, history))
-      result.pauses.push_back({view_.names().name(pause.partition), {pause.begin, pause.end}, pause.on_assigned});
     add_anatomy(history, result.rebalances);
     return result;
   }

@@ -24,7 +24,7 @@
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/figures/dimension.hpp"
 #include "sim/run/history/latency_split.hpp"
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -180,7 +180,6 @@ struct StartUpFigures {
   std::optional<std::int64_t> max_lag;
   std::int64_t max_backlog = 0, rebalances = 0;
   Duration pause{}, on_assigned{};  // the longest pause, and its part in the listener
-  Duration rebalance_pause{};       // as the metric of that name
   /// Only after a separate start-up: latencies, each with the number of records that took at least as long.
   std::vector<std::pair<Duration, std::int64_t>> distribution;
 
@@ -230,7 +229,7 @@ struct RebalanceFigures {
   std::string reason;
   std::int64_t generation = -1;
   std::int64_t members = 0;
-  Named<Span> pauses;  // by partition, until its assignment
+  Named<Span> pauses;  // by partition
   std::vector<PauseFigures> anatomy{};
 };
 

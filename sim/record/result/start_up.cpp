@@ -65,9 +65,6 @@ StartUpFigures start_up_figures(const World& world, LagMeter& lag, std::size_t g
   figures.max_backlog = separate ? peaks.max_backlog_after_start_up : peaks.max_backlog;
   const std::size_t first = separate ? measured.rebalances : std::min<std::size_t>(1, history.rebalances.size());
   figures.rebalances = static_cast<std::int64_t>(history.rebalances.size() - first);
-  for (const Rebalance::Pause& pause : pauses_of(View{world}, history, PauseEnd::assignment))
-    if (!separate || pause.end > figures.end)
-      figures.rebalance_pause = std::max(figures.rebalance_pause, pause.end - pause.begin);
   for (const Rebalance::Pause& pause : pauses_of(View{world}, history)) {
     if ((separate && pause.end <= figures.end) || pause.end - pause.begin <= figures.pause) continue;
     figures.pause = pause.end - pause.begin;

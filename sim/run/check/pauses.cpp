@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/replication/partition.hpp"
+#include "sim/run/history/pauses/listener_pauses.hpp"
 #include "sim/run/history/takeovers.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
@@ -29,25 +30,12 @@ Pauses merge_overlapping(Pauses pauses) {
   return result;
 }
 
-// When the member that got the partition at the end of this pause left onPartitionsAssigned.
-Instant end_of_listener(const GroupHistory& group, const Rebalance::Pause& pause, Instant now) {
-  auto takeover = std::partition_point(group.takeovers.begin(), group.takeovers.end(),
-                                       [&](const Takeover& earlier) { return earlier.assigned < pause.end; });
-  for (; takeover != group.takeovers.end() && takeover->assigned == pause.end; ++takeover) {
-    if (takeover->partition != pause.partition) continue;
-    const std::vector<JoinStepChange>& steps = group.members.at(takeover->member).joins;
-    const auto next = std::partition_point(steps.begin(), steps.end(),
-                                           [&](const JoinStepChange& step) { return step.at <= pause.end; });
-    if (next == steps.begin() || std::prev(next)->step != core::consumer::JoinStep::listener) break;
-    return std::max(pause.end, std::min(takeover->lost, next == steps.end() ? now : next->at));
-  }
-  return pause.end;
-}
-
-Pauses merged(Pauses pauses, PauseEnd end, const GroupHistory& group, Instant now) {
-  Pauses parts = merge_overlapping(pauses);
-  if (end == PauseEnd::assignment) return parts;
-  for (Rebalance::Pause& pause : pauses) pause.end = end_of_listener(group, pause, now);
+// A merged pause is in onPartitionsAssigned for the time that none of its other parts covers.
+Pauses merged(Pauses pauses) {
+  Pauses parts;
+  for (const Rebalance::Pause& pause : pauses)
+    if (pause.on_assigned == Duration{}) parts.push_back(pause);
+  parts = merge_overlapping(std::move(parts));
   pauses = merge_overlapping(std::move(pauses));
   auto part = parts.begin();  // each part lies within one pause, and both lists have the same order
   for (Rebalance::Pause& pause : pauses) {
@@ -107,6 +95,13 @@ Pauses waiting_for_rebalance(const GroupHistory& group, const Rebalance& rebalan
   return pauses;
 }
 
+void add_listener_pauses(const GroupHistory& group, const Rebalance& rebalance, Instant now, Pauses& pauses) {
+  pauses.insert(pauses.end(), rebalance.listener_pauses.begin(), rebalance.listener_pauses.end());
+  for (const auto& [tp, since] : group.in_listener_since)
+    if (since < now && &rebalance == &group.rebalances[group.members.at(group.last_owner.at(tp)).listener_rebalance])
+      pauses.push_back(listener_pause(group, tp, now));
+}
+
 }  // namespace
 
 std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostIndex member, const EntryState& fault) {
@@ -139,20 +134,22 @@ std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostInd
   return pauses;
 }
 
-std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now,
-                                        PauseEnd end) {
-  return merged(waiting_for_rebalance(group, rebalance, now), end, group, now);
+std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now) {
+  Pauses pauses = waiting_for_rebalance(group, rebalance, now);
+  add_listener_pauses(group, rebalance, now, pauses);
+  return merged(std::move(pauses));
 }
 
-std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group, PauseEnd end) {
+std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group) {
   Pauses pauses;
   for (const Rebalance& rebalance : group.rebalances) {
     pauses.insert(pauses.end(), rebalance.pauses.begin(), rebalance.pauses.end());
+    add_listener_pauses(group, rebalance, view.now(), pauses);
     if (&rebalance != &group.rebalances.back()) continue;
     for (const Rebalance::Pause& open : waiting_for_rebalance(group, rebalance, view.now())) pauses.push_back(open);
   }
   add_unnoticed(view, group, pauses);
-  return merged(std::move(pauses), end, group, view.now());
+  return merged(std::move(pauses));
 }
 
 }  // namespace kafkasim::sim

@@ -10,19 +10,16 @@ namespace kafkasim::sim {
 class View;
 struct EntryState;
 
-/// Whether a pause ends when the partition is assigned, or when its new owner leaves onPartitionsAssigned.
-enum class PauseEnd : std::uint8_t { assignment, listener };
-
 /// The open pauses of a member that this network fault separates from its coordinator, and that cannot fetch.
 std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostIndex member, const EntryState& fault);
 
-/// The pauses that waited for this rebalance. The partition had no owner, or its owner had stopped consuming while it
-/// was still a member. `rebalance` must be an element of `group.rebalances`, not a copy. An open pause ends at `now`.
-std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now,
-                                        PauseEnd end = PauseEnd::listener);
+/// The pauses that waited for this rebalance. The partition had no owner, its owner had stopped consuming while it was
+/// still a member, or its owner was in a listener. `rebalance` must be an element of `group.rebalances`, not a copy. An
+/// open pause ends at `now`.
+std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now);
 
 /// All periods in which no live member consumed a partition, regardless of the assignment and of what ended the period.
 /// The pauses of one partition do not overlap. The metrics, the summary, the plots and the report use this list.
-std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group, PauseEnd end = PauseEnd::listener);
+std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group);
 
 }  // namespace kafkasim::sim

@@ -198,7 +198,7 @@ KAFKASIM_FIGURE(pause, pauses, time, kGroups | kRealGroup, "partition pause, lon
   "The longest time after the start-up in which a partition had no working owner.",
   .harm = wait, .why = Kind::pause, .related = "partition_pause rebalance_pause")
 KAFKASIM_FIGURE(pause_on_assigned, pauses, part, kGroups, "in on.assigned",
-  "The part of the longest partition pause in which the new owner ran its listener.",
+  "The part of the longest partition pause in which the owner ran onPartitionsAssigned.",
   .presence = detail)
 KAFKASIM_FIGURE(pause_sum, pauses, time, kGroups, "partition pauses, sum",
   "The sum of the pauses of all partitions after the start-up.",

@@ -93,9 +93,9 @@ void History::process_ended(HostIndex who, Instant now) {
     const auto frozen = group->frozen_since.find(who);
     give_up(*group, who, frozen == group->frozen_since.end() ? now : frozen->second);
     group->frozen_since.erase(who);
-    std::vector<JoinStepChange>& turns = group->members[who].joins;
+    const std::vector<JoinStepChange>& turns = group->members[who].joins;
     if (!turns.empty() && turns.back().step != core::consumer::JoinStep::none)
-      turns.push_back({now, core::consumer::JoinStep::none});
+      joins(who, core::consumer::JoinStep::none, now);
   }
   idle_.insert(who);
   lacks_dir_.erase(who);
@@ -180,6 +180,7 @@ namespace {
   group.assigning.clear();
   group.takeovers.clear();
   group.behind.clear();
+  group.in_listener_since.clear();
   group.bytes_between_racks = 0;
   group.reads_since = std::max(group.reads_since, kStart);
   for (auto& [host, member] : group.members) {
@@ -195,6 +196,7 @@ namespace {
   formation.members = group.size;
   formation.moved = 0;
   formation.pauses.clear();
+  formation.listener_pauses.clear();
 }
 
 }  // namespace

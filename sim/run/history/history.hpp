@@ -81,9 +81,9 @@ struct Delivery {
 struct Rebalance {
   struct Pause {
     TopicPartition partition;
-    Instant begin{};  // revoked, or its owner lost
+    Instant begin{};  // it was revoked, or its owner stopped or entered a listener
     Instant end = kNever;
-    Duration on_assigned{};  // the part that only the listener of a new owner adds; pauses_of() sets it
+    Duration on_assigned{};  // the part that only the owner's onPartitionsAssigned adds
     friend bool operator==(const Pause&, const Pause&) = default;
     FIELDS(partition, begin, end, on_assigned)
   };
@@ -95,13 +95,14 @@ struct Rebalance {
   std::int64_t moved = 0;  // partitions that got another owner than before
   std::vector<Pause> pauses;
   Generation first_epoch{};  // known in the consumer protocol, where `generation` is the last group epoch
+  std::vector<Pause> listener_pauses{};  // the owner was in a listener; they can begin after `end`
 
   /// Whether the rebalance led to this generation or group epoch.
   bool led_to(std::int64_t number) const {
     return number <= generation.value() && number >= (first_epoch.known() ? first_epoch : generation).value();
   }
   friend bool operator==(const Rebalance&, const Rebalance&) = default;
-  FIELDS(begin, end, reason, generation, members, moved, pauses, first_epoch)
+  FIELDS(begin, end, reason, generation, members, moved, pauses, first_epoch, listener_pauses)
 };
 
 /// What one member went through.
@@ -113,10 +114,13 @@ struct MemberHistory {
   std::vector<JoinStepChange> joins;
   std::vector<Instant> removals;          // when a coordinator removed or replaced it
   std::vector<Instant> protocol_changes;  // when a process started with the other group.protocol; classic comes first
+  std::size_t listener_rebalance = 0;     // the index of the rebalance that called its latest listener
+  bool listener_assigns = false;          // that listener is onPartitionsAssigned
   /// Whether its latest process at that time had group.protocol=consumer.
   bool uses_consumer_protocol(Instant at = kNever) const;
   friend bool operator==(const MemberHistory&, const MemberHistory&) = default;
-  FIELDS(assigned, revoked, lost, delivered, errors, exceptions, joins, removals, protocol_changes)
+  FIELDS(assigned, revoked, lost, delivered, errors, exceptions, joins, removals, protocol_changes, listener_rebalance,
+         listener_assigns)
 };
 
 /// Committed records that nobody will work through.
@@ -201,6 +205,7 @@ struct GroupHistory {
   std::map<std::string, std::int64_t> exceptions;
   std::vector<Rebalance> rebalances;  // [0] is the first formation
   IdMap<TopicPartition, Instant> ownerless_since;
+  IdMap<TopicPartition, Instant> in_listener_since;  // the owner is in a rebalance listener
   IdMap<HostIndex, std::vector<TopicPartition>> owned;
   IdMap<HostIndex, Instant> frozen_since;  // members that stand still
   IdMap<TopicPartition, HostIndex> last_owner;
@@ -267,11 +272,11 @@ struct GroupHistory {
   const PositionJump* jump_over(TopicPartition tp, std::int64_t offset) const;
   friend bool operator==(const GroupHistory&, const GroupHistory&) = default;
   FIELDS(name, unread_at_deletion, delivered, processed, redelivered, partitions, deliveries, end_to_end, gap, errors,
-         exceptions, rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state,
-         takeovers, behind, committed, commits, standing, began, reads_since, failed_over, last_delivery, work, done,
-         acted_on, inputs, jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning,
-         first_delivery, time_to_processed, numbered, key_order, out_of_key_order, has_keys, replaced_from,
-         late_deliveries, applications, read_committed_members, has_read_uncommitted, filtered)
+         exceptions, rebalances, ownerless_since, in_listener_since, owned, frozen_since, last_owner, members,
+         gap_by_partition, state, takeovers, behind, committed, commits, standing, began, reads_since, failed_over,
+         last_delivery, work, done, acted_on, inputs, jumps, latest_done, bytes_between_racks, epoch, size,
+         consumer_protocol, assigning, first_delivery, time_to_processed, numbered, key_order, out_of_key_order,
+         has_keys, replaced_from, late_deliveries, applications, read_committed_members, has_read_uncommitted, filtered)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -589,6 +594,10 @@ class History {
   /// Creates the entry in `group.standing` if it is missing.
   Standing& standing_in(GroupHistory& group, TopicPartition tp);
   void give_up(GroupHistory& group, HostIndex member, Instant now);
+  /// Pauses the member's partitions if the change of its assignment has called a listener. `added` is null for a
+  /// revocation. A null `rebalance` stands for the latest one.
+  void begin_listener_pauses(GroupHistory& group, HostIndex member, const Rebalance* rebalance,
+                             const std::vector<TopicPartition>* added, Instant now);
   void lower_positions(TopicPartition tp, std::int64_t log_end);
   void log_ends_at(TopicPartition tp, std::int64_t end, Instant now);
   void await_readers(TopicPartition tp, Instant now);

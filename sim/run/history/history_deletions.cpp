@@ -65,6 +65,7 @@ void forget_offsets(GroupHistory& group, TopicPartition tp, const PartitionHisto
   }
   if (const auto began = group.began.find(tp); began != group.began.end()) began->second = 0;
   group.ownerless_since.erase(tp);
+  group.in_listener_since.erase(tp);
   group.committed.erase(tp);
   group.commits.erase(tp);
   group.jumps.erase(tp);

@@ -214,6 +214,7 @@ void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {
     return !note.generation.known() || one.led_to(note.generation.value());
   });
   Rebalance* const rebalance = latest == group->rebalances.rend() ? nullptr : &*latest;
+  begin_listener_pauses(*group, who, rebalance, &note.partitions, now);
   for (const TopicPartition tp : note.partitions) {
     const auto [before, first] = group->last_owner.try_emplace(tp, who);
     Instant since = now;
@@ -252,6 +253,7 @@ void History::on(HostIndex who, const PartitionsRevoked& note, Instant now) {
     std::erase(owned, tp);
     record_takeover_lost(*group, who, tp, now);
   }
+  begin_listener_pauses(*group, who, nullptr, nullptr, now);
 }
 
 void History::on(HostIndex who, const OffsetsCommitted& note, Instant now) {

@@ -4,6 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/run/history/group_terms.hpp"
+#include "sim/run/history/pauses/listener_pauses.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -67,6 +68,7 @@ void History::on(HostIndex, const Decided& note, Instant now) {
 void History::joins(HostIndex member, core::consumer::JoinStep step, Instant now) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "whoever joins has a group");
+  end_listener_pauses(*group, member, now);
   group->members[member].joins.push_back({now, step});
 }
 

@@ -4,7 +4,7 @@
 
 #include "core/base/error_names.hpp"
 #include "sim/run/history/latency_split.hpp"
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/metrics/metrics_outside.hpp"
 #include "sim/scenario/literals/hints.hpp"

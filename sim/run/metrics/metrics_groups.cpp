@@ -271,30 +271,26 @@ Value reason(const Asked& asked) {
 }
 // As much of each pause as lies between two instants.
 template <class Visit>
-void each_pause(const Asked& asked, Instant from, Instant to, PauseEnd end, Visit&& visit) {
+void each_pause(const Asked& asked, Instant from, Instant to, Visit&& visit) {
   const std::vector<TopicPartition> wanted = read_by(asked);
   const auto look = [&](const std::vector<Rebalance::Pause>& pauses) {
     for (const Rebalance::Pause& pause : pauses)
       if (std::find(wanted.begin(), wanted.end(), pause.partition) != wanted.end())
         visit(std::max(Duration{}, std::min(pause.end, to) - std::max(pause.begin, from)));
   };
-  if (!asked.subject.number) return look(pauses_of(asked.view, history(asked), end));
+  if (!asked.subject.number) return look(pauses_of(asked.view, history(asked)));
   for (const Rebalance& one : history(asked).rebalances)
-    if (one.led_to(*asked.subject.number)) look(pauses_of(history(asked), one, asked.view.now(), end));
+    if (one.led_to(*asked.subject.number)) look(pauses_of(history(asked), one, asked.view.now()));
 }
-template <PauseEnd end>
 Value longest_pause_within(const Asked& asked, Instant from, Instant to) {
   Duration longest{};
-  each_pause(asked, from, to, end, [&](Duration pause) { longest = std::max(longest, pause); });
+  each_pause(asked, from, to, [&](Duration pause) { longest = std::max(longest, pause); });
   return Value::duration(longest);
 }
-template <PauseEnd end>
-Value longest_pause_of_run(const Asked& asked) {
-  return longest_pause_within<end>(asked, kStart, asked.view.now());
-}
+Value longest_pause_of_run(const Asked& asked) { return longest_pause_within(asked, kStart, asked.view.now()); }
 Value paused_within(const Asked& asked, Instant from, Instant to) {
   Duration total{};
-  each_pause(asked, from, to, PauseEnd::assignment, [&](Duration pause) { total += pause; });
+  each_pause(asked, from, to, [&](Duration pause) { total += pause; });
   return Value::duration(total);
 }
 Value paused_partition_seconds(const Asked& asked) { return paused_within(asked, kStart, asked.view.now()); }
@@ -447,15 +443,14 @@ constexpr Name kGroupsNames[] = {
      "metadata or pending_sync. It is `none` if no rebalance led to it.",
      reason, nullptr, Past::none, nullptr, nullptr, kRebalanceReasonNames},
     {"rebalance_pause", "G, tp?, number?", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
-     "The longest time in which a partition was not consumed because it was revoked or its owner was down, frozen "
-     "or unreachable. If the owner is removed from the group, the pause starts at about the last record that it "
-     "received. The pause ends when the partition is assigned again, its owner resumes, or the run ends. A number "
+     "The longest time in which a partition was not consumed because it was revoked, or its owner was in a rebalance "
+     "listener, down, frozen or unreachable. A listener also pauses the partitions that its member keeps. If the owner "
+     "is removed from the group, the pause starts at about the last record that it received. The pause ends when the "
+     "partition has an owner that has left its listener, when its owner resumes, or when the run ends. A number "
      "selects the rebalance that led to that generation or group epoch.",
-     longest_pause_of_run<PauseEnd::assignment>, nullptr, Past::none, longest_pause_within<PauseEnd::assignment>},
+     longest_pause_of_run, nullptr, Past::none, longest_pause_within},
     {"partition_pause", "G, tp?, number?", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
-     "The same as `rebalance_pause`, but a pause includes the time that the new owner then spends in `on.assigned`. "
-     "The summary and the plots show this length.",
-     longest_pause_of_run<PauseEnd::listener>, nullptr, Past::none, longest_pause_within<PauseEnd::listener>},
+     "The same as `rebalance_pause`.", longest_pause_of_run, nullptr, Past::none, longest_pause_within},
     {"paused_partition_seconds", "G", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
      "The sum of all pauses of all partitions of the group, as defined for `rebalance_pause`. Three partitions that "
      "pause for 2 s each give 6 s.",

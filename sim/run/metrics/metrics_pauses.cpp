@@ -3,7 +3,7 @@
 
 #include "sim/run/check/burrow.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/progress/log_records.hpp"
 

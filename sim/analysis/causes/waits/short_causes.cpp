@@ -7,7 +7,7 @@
 #include "sim/analysis/causes/waits/listed_causes.hpp"
 #include "sim/analysis/causes/waits/wait_description.hpp"
 #include "sim/record/recorder/activity.hpp"
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 
 namespace kafkasim::sim {
@@ -377,10 +377,17 @@ class CauseShares {
     }
     if (parts.empty()) return {};
     std::int64_t rebalances = 0;
+    bool follows_rebalance = false;
     if (const GroupHistory* group = index.view.history().group(finding_.client))
-      for (const Rebalance& rebalance : group->rebalances)
+      for (const Rebalance& rebalance : group->rebalances) {
         rebalances += rebalance.begin < finding_.to && rebalance.end > finding_.from ? 1 : 0;
-    if (rebalances == 0) return {"cause.handover", {{"parts", parts}}};  // a static member returns without one
+        // The members call their listeners after the coordinator has completed the rebalance.
+        follows_rebalance =
+            follows_rebalance || (!rebalance.listener_pauses.empty() && rebalance.end <= finding_.from &&
+                                  finding_.from - 500ms < rebalance.end);
+      }
+    // A static member returns without a rebalance.
+    if (rebalances == 0 && !follows_rebalance) return {"cause.handover", {{"parts", parts}}};
     return {"cause.rebalance", {{"parts", parts}, {"count", std::clamp<std::int64_t>(rebalances, 1, 2)}}};
   }
 

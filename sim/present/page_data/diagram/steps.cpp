@@ -105,9 +105,18 @@ bool shows_worst_problem(const Result& result, const StoryLine& line) {
   return std::count(line.findings.begin(), line.findings.end(), worst.parts.front().findings.front()) > 0;
 }
 
-// The summary's timeline, the ends of backlogs, and the alerts that fire. The worst problem gets a line unless it
-// closely follows one, whose step then tells it.
-std::vector<StoryLine> step_lines(const Result& result) {
+// Inserts a line that the story lacks, unless it is there already.
+void insert_line(const StoryLine& added, std::vector<StoryLine>& lines) {
+  const auto is_later = [&](const StoryLine& line) { return line.at > added.at; };
+  const auto next = std::find_if(lines.begin(), lines.end(), is_later);
+  if (next == lines.begin() || next[-1].at != added.at || next[-1].events[0].message != added.events[0].message)
+    lines.insert(next, added);
+}
+
+// The summary's timeline, the ends of backlogs and pauses, and the alerts that fire. The worst problem gets a line
+// unless it closely follows one, whose step then tells it.
+std::vector<StoryLine> step_lines(const StepSources& run) {
+  const Result& result = run.result;
   std::vector<StoryLine> lines;
   for (const StoryLine& line : result.story) {
     const bool is_alone = lines.empty() || line.at - lines.back().at > kEffectOfEvent;
@@ -121,6 +130,8 @@ std::vector<StoryLine> step_lines(const Result& result) {
         lines.back().events = story_clauses({"diagram.out-of-key-order", {{"group", worst.client}}});
     }
   }
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    if (const StoryLine end = end_of_pauses(run, lines[i]); !end.events.empty()) insert_line(end, lines);
   if (result.monitoring == nullptr) return lines;
   for (const AlertFigures& alert : result.monitoring->alerts) {
     if (alert.firing == kNever) continue;
@@ -128,9 +139,7 @@ std::vector<StoryLine> step_lines(const Result& result) {
                         {{"name", alert.name},
                          {"subject", alert.subject},
                          {"pending", alert.pending < alert.firing ? alert.pending : kNever}}};
-    const auto is_later = [&](const StoryLine& line) { return line.at > alert.firing; };
-    lines.insert(std::find_if(lines.begin(), lines.end(), is_later),
-                 {.at = alert.firing, .events = story_clauses(fires)});
+    insert_line({.at = alert.firing, .events = story_clauses(fires)}, lines);
   }
   return lines;
 }
@@ -238,7 +247,7 @@ std::vector<DiagramStep> diagram_steps(const StepSources& run, const std::vector
   const std::size_t last = frames.size() - 1;
   const Instant traffic_end = run.facts.traffic_end.at;
   std::vector<StoryLine> lines, settling;
-  for (StoryLine& line : step_lines(run.result))
+  for (StoryLine& line : step_lines(run))
     (settling.empty() && !is_settling(line, run.facts.traffic_end) ? lines : settling).push_back(std::move(line));
   DiagramStep ending{"result", frames[last].at, {}, last, last + 1, last};
   std::vector<DiagramStep> steps = event_steps(run, lines, frames, ending);
@@ -260,6 +269,7 @@ std::vector<DiagramStep> diagram_steps(const StepSources& run, const std::vector
     step.shown =
         i == 0 ? busiest_frame(step, frames, until < traffic_end ? until : std::min(until, early))
                : frame_with_effect(step, frames, step.begin + 1s < traffic_end ? std::min(until, traffic_end) : until);
+    if (i > 0) step.shown = frame_with_pause(run, frames, step.shown, step.first, step.end);
     limit_lines(step);
   }
   DiagramStep& start = steps.front();

@@ -4,7 +4,7 @@
 
 #include "sim/run/check/outside.hpp"
 #include "sim/run/check/pauses.hpp"
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {
@@ -12,8 +12,6 @@ namespace owner_recorder {
 namespace {
 
 using core::consumer::JoinStep;
-
-constexpr Duration kShortestListener = 50ms;
 
 std::vector<JoinStepChange>::const_iterator first_step_from(const MemberHistory& member, Instant at) {
   return std::partition_point(member.joins.begin(), member.joins.end(),
@@ -98,16 +96,12 @@ void add_waits(const GroupHistory& group, bool is_static, Instant now, IdMap<Top
   }
 }
 
-// The listeners that the member begins while it owns the partition of the row, outside its pauses.
-void add_listeners(const MemberHistory& member, Instant from, Instant to, PauseRow& row) {
-  for (auto step = first_step_from(member, from); step != member.joins.end() && step->at < to; ++step) {
-    const Instant end = std::next(step) == member.joins.end() ? to : std::min(to, std::next(step)->at);
-    const auto pause = std::partition_point(row.pauses.begin(), row.pauses.end(),
-                                            [&](const PauseRow::Period& earlier) { return earlier.end <= step->at; });
-    const Instant until = pause == row.pauses.end() ? end : std::min(end, pause->begin);
-    if (step->step == JoinStep::listener && until - step->at >= kShortestListener)
-      row.busy.push_back({step->at, until});
-  }
+// A partition that its owner keeps has no takeover. Its wait is the listener that is at least half of the pause.
+void add_listener_wait(const Rebalance::Pause& listener, PauseRow& row) {
+  for (PauseRow::Period& pause : row.pauses)
+    if (!pause.wait && pause.begin <= listener.begin && listener.end <= pause.end &&
+        listener.end - listener.begin >= (pause.end - pause.begin) / 2)
+      pause.wait = {"picture.wait.listener"};
 }
 
 }  // namespace
@@ -145,11 +139,9 @@ std::vector<PauseRow> OwnerRecorder::rows(const World& world, std::size_t group)
       by_partition[pause.partition].pauses.push_back(
           {pause.begin, pause.end, pause.end < view.now() ? Message{} : Message{"picture.wait.open"}});
   owner_recorder::add_waits(history, view.scenario().consumers[group].prototype.is_static, view.now(), by_partition);
-  for (const auto& [tp, changes] : groups_[group])
-    for (std::size_t i = 0; i < changes.size(); ++i)
-      if (const auto member = history.members.find(changes[i].member); member != history.members.end())
-        owner_recorder::add_listeners(member->second, changes[i].at,
-                                      i + 1 < changes.size() ? changes[i + 1].at : view.now(), by_partition[tp]);
+  for (const Rebalance& rebalance : history.rebalances)
+    for (const Rebalance::Pause& listener : rebalance.listener_pauses)
+      owner_recorder::add_listener_wait(listener, by_partition[listener.partition]);
   std::vector<PauseRow> rows;
   for (auto& [tp, row] : by_partition) rows.emplace_back(std::move(row)).partition = view.names().name(tp);
   return rows;

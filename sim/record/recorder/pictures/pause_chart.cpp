@@ -44,7 +44,7 @@ std::vector<PauseRow> merged_rows(std::vector<PauseRow> rows) {
   return merged;
 }
 
-// The owners and the listeners have the same limit, so that the size of a chart is bounded.
+// The owners have the same limit, so that the size of a chart is bounded.
 void keep_longest_pauses(PauseChart& chart) {
   std::vector<std::int64_t> lengths;
   for (const PauseRow& row : chart.rows)
@@ -57,9 +57,7 @@ void keep_longest_pauses(PauseChart& chart) {
       return pause.end - pause.begin < shortest || (pause.end - pause.begin == shortest && ++kept > kMaxDrawnPauses);
     });
     chart.drawn += row.partitions * std::ssize(row.pauses);
-    if (shortest == Duration{}) continue;
-    row.owners.clear();
-    row.busy.clear();
+    if (shortest != Duration{}) row.owners.clear();
   }
 }
 
@@ -70,7 +68,6 @@ PauseChart pause_chart(std::string group, std::vector<PauseRow> rows, Instant st
   const auto is_of_start_up = [&](const PauseRow::Period& period) { return period.end <= start_up_end; };
   for (PauseRow& row : rows) {
     std::erase_if(row.pauses, is_of_start_up);
-    std::erase_if(row.busy, is_of_start_up);
     while (row.owners.size() > 1 && row.owners[1].since <= start_up_end) row.owners.erase(row.owners.begin());
     chart.pauses += std::ssize(row.pauses);
     chart.paused_partitions += row.pauses.empty() ? 0 : 1;

@@ -22,7 +22,6 @@ struct PauseRow {
   std::string partition;
   std::vector<Owner> owners{};   // each differs from the one before it
   std::vector<Period> pauses{};  // in the order of time
-  std::vector<Period> busy{};    // the owner keeps the partition, and is in a rebalance listener
   std::int64_t partitions = 1;   // the row also stands for others with the same first owner and nearly the same pauses
 };
 

@@ -58,7 +58,6 @@ std::vector<RelatedMetric> related_metrics(std::string_view metric) {
       {"end_to_end", "time_to_processed(A)", "warning.only.until-poll"},
       {"first_delivery", "time_to_processed(A)", "warning.only.until-poll"},
       {"gap", "partition_gap(A)", "warning.only.all-partitions"},
-      {"rebalance_pause", "partition_pause(A)", "warning.only.until-assignment"},
       {"unavailable", "dead(A)", "warning.only.outstanding"},
   };
   for (const RelatedMetric& row : kOthers)

@@ -9,4 +9,4 @@ timeline:
   - { at: 10s, freeze: g, for: 1s }
 expect:
   - partition_pause(g) between 8s and 8.5s
-  - rebalance_pause(g) == 1s
+  - rebalance_pause(g) == partition_pause(g)

@@ -6,4 +6,6 @@ producers: { shop: { topic: orders, rate: 200/s, key: uniform(1000) } }
 consumers: { billing: { topics: [orders], members: 2, on.assigned: 3s } }
 timeline: [{ at: 10s, join: billing }]
 expect:
-  - partition_pause(billing) - rebalance_pause(billing) == 3s
+  - rebalance_pause(billing) between 3s and 3.2s
+  - partition_pause(billing) == rebalance_pause(billing)
+  - paused_partition_seconds(billing) between 18s and 19.2s

@@ -183,10 +183,8 @@ variants:
 )"};
   for (std::size_t r = 0; r < join.runs.size(); ++r) {
     const bool is_eager = join.runs[r].variant == "eager";
-    std::size_t busy = 0;
-    for (const JsonValue& row : join.first("pauses", r)["rows"].elements()) busy += row["busy"].elements().size();
-    CHECK(number_of(join.first("pauses", r)["pauses"]) == (is_eager ? 6 : 1));
-    CHECK(busy == (is_eager ? 0 : 1));  // the other partition of the member that revokes one
+    // The member that revokes one partition does not consume its other one in the listener.
+    CHECK(number_of(join.first("pauses", r)["pauses"]) == (is_eager ? 6 : 2));
   }
   const Chart chart = slide_chart(join.runs, {});
   CHECK(captions(chart) == std::vector<std::string>{"Partition", "Latency:", "Records"});

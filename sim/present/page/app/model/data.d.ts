@@ -179,7 +179,7 @@ interface OrderExcerpt {
 }
 /** [begin, end, the length as text, the last wait] */
 type PausePeriod = [number, number, string, string];
-/** One or more partitions. `owners` has steps of [t, member]. In a `busy` period, the owner is in a listener. */
+/** One or more partitions. `owners` has steps of [t, member]. Only earlier releases have `busy` periods, in listeners. */
 interface PauseRow {
   name: string; partitions: number; owners: [number, string][]; pauses: PausePeriod[]; busy: PausePeriod[];
 }

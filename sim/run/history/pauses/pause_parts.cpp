@@ -1,4 +1,4 @@
-#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/pauses/pause_parts.hpp"
 
 #include <algorithm>
 #include <iterator>
