@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Checks reports with axe-core, in both themes and on a phone, and checks that reduced motion stops all animations.
+"""Checks reports and the playground with axe-core, in both themes and on a phone, and with reduced motion.
 
 Usage: accessibility.py PROGRAM
 The test installs axe-core in build/axe with npm. It is skipped if that is not possible.
@@ -16,11 +16,13 @@ from collections.abc import Iterator
 from browser import Browser
 from drawings import BOTH_PICTURES
 from first_screen import FLAGSHIP, HEIGHT, PHONE_WIDTH, QUEUES, ROOT, STEPS, WIDTH, click, count, write_report
+from playgrounds import press_in_dock, served, visit, wait
 
 PACKAGE = "axe-core@4.10.3"
 PREFIX = ROOT / "build/axe"
 AXE = PREFIX / "node_modules/axe-core/axe.min.js"
 SKIPPED = 77
+SCREENS = ((WIDTH, False), (WIDTH, True), (PHONE_WIDTH, False))
 
 SERIOUS_FAULTS = """
 return axe.run(arguments[0], {resultTypes: ["violations"]}).then(({violations}) => violations
@@ -46,6 +48,22 @@ def faults(browser: Browser, page: pathlib.Path) -> Iterator[str]:
     yield from browser.run(SERIOUS_FAULTS, "#poster")
 
 
+def playground_faults(browser: Browser, address: str) -> Iterator[str]:
+    """Checks the three stages of each challenge, and free play after a change."""
+    visit(browser, address, "#challenge [data-do=fault]")
+    browser.run(AXE.read_text())
+    for name in ("durability", "order", "rebalances", "lag"):
+        click(browser, f"#start [data-do={name}]")
+        for button in ("[data-do=fault]", "[data-do^=repair-]", ":is([data-do=other], [data-do^=repair-])"):
+            assert wait(browser, f"document.querySelector('#challenge:not([aria-busy]) {button}')"), (name, button)
+            yield from browser.run(SERIOUS_FAULTS, "html")
+            click(browser, f"#challenge {button}")
+    visit(browser, f"{address}#free-play")
+    browser.run(AXE.read_text())
+    press_in_dock(browser, "acks-1")
+    yield from browser.run(SERIOUS_FAULTS, "html")
+
+
 def main(program: str) -> int:
     if not AXE.exists() and shutil.which("npm"):
         subprocess.run(["npm", "install", "--silent", "--ignore-scripts", "--prefix", str(PREFIX), PACKAGE])
@@ -58,9 +76,13 @@ def main(program: str) -> int:
         pictures.write_text(BOTH_PICTURES)
         for lesson in (FLAGSHIP, QUEUES, pictures):
             page = write_report(program, lesson, pathlib.Path(folder) / "report.html")
-            for width, dark in ((WIDTH, False), (WIDTH, True), (PHONE_WIDTH, False)):
+            for width, dark in SCREENS:
                 browser.size(width, HEIGHT, dark, reduced_motion=True)
                 errors |= {f"{lesson.stem}, {width} px, {dark=}: {fault}" for fault in faults(browser, page)}
+        with served(program) as address:
+            for width, dark in SCREENS:
+                browser.size(width, HEIGHT, dark, reduced_motion=True)
+                errors |= {f"playground, {width} px, {dark=}: {fault}" for fault in playground_faults(browser, address)}
     print(*sorted(errors), f"{len(errors)} serious faults", sep="\n")
     return 1 if errors else 0
 

@@ -221,6 +221,7 @@ def check_served_file(session: Session) -> None:
         changed = shown_fingerprints(browser)
         assert "30/s" in session.scenario() and "seed: 7" in session.scenario()
         session.press("lessons", "#start")
+        browser.find("#lesson-filter").send_keys(LESSON)
         browser.run("document.querySelector(arguments[0]).click()", f"[data-file='{LESSON}.yaml']")
         assert wait(browser, "document.querySelectorAll('#dock [data-do=variant]').length === 3")
         results = json.loads(subprocess.check_output([session.program, "run", LESSON, "--json"]))
@@ -232,10 +233,10 @@ def check_served_file(session: Session) -> None:
 
 
 def check_protocols(session: Session) -> None:
-    """An eager rebalance pauses all four partitions, and the other protocols only the one that moves."""
+    """A classic rebalance calls on.assigned in all members, and the consumer protocol only in those that change."""
     session.start("playground-rebalances")
     apply_action(session.browser, "shipping", "join")
-    for protocol, paused in (("cooperative", 1), ("consumer", 1), ("eager", 4)):
+    for protocol, paused in (("cooperative", 4), ("consumer", 2), ("eager", 4)):
         change_settings(session.browser, "shipping", f"protocol-{protocol}")
         pauses = session.saved_result()["groups"]["shipping"]["pauses"]
         assert len({pause["partition"] for pause in pauses}) == paused, protocol

@@ -234,7 +234,7 @@ def check_reruns(browser: Browser, program: Program, page: str) -> list[str]:
     run_text(INVALID_SCENARIO)
     expect("runs after an invalid scenario", shown_fingerprints(browser), seeded)
     for _ in ("edit", "seed"):
-        press(browser, "[data-do=undo]")
+        press(browser, "#dock [data-do=undo]")
     expect("undo", shown_fingerprints(browser), changed)
     visit(browser, f"{page}#{link}", "[data-do=figures]:not([hidden])")
     expect("a link reproduces the rerun", shown_fingerprints(browser), changed)

@@ -80,7 +80,7 @@ def test_the_comparison_is_the_standard_table(server, tmp_path):
     (tmp_path / "a.yaml").write_text(SCENARIO + "variants: { a: {}, b: { producers.checkout.config.acks: 0 } }\n")
     table = kafkasim("run", tmp_path / "a.yaml", "--set", edits[0], "--table", "md").stdout.replace("|", " ")
     assert len(comparison["rows"]) > 10
-    for _, label, before, after, _ in comparison["rows"]:
+    for _, label, before, after, *_ in comparison["rows"]:
         assert " ".join(f"{label} {before} {after}".split()) in " ".join(table.split())
 
 
@@ -89,7 +89,7 @@ def test_the_comparison_marks_only_the_figures_that_differ_clearly(server):
 
     def changed(*edits: str) -> tuple[str, set[str]]:
         comparison = server.ask(edit=list(edits), before=before)["page"]["runs"][0]["comparison"]
-        return comparison["trend"], {label for _, label, _, _, has_changed in comparison["rows"] if has_changed}
+        return comparison["trend"], {label for _, label, _, _, has_changed, _ in comparison["rows"] if has_changed}
 
     assert changed("producers.checkout.config.linger.ms=6") == ("same", set())
     trend, labels = changed("producers.checkout.config.linger.ms=500")

@@ -1,6 +1,7 @@
 // The parts of the dock beside a challenge's picture, and the table of all figures.
 import { addButton, make } from "../common/dom.js";
 import { keepUnitsAttached } from "../model/text.js";
+import { showFigureTable } from "../screen/comparison.js";
 
 /** @param {HTMLElement} dock @param {string} text @param {string} name @param {() => void} action */
 export function addNextButton(dock, text, name, action) {
@@ -63,18 +64,11 @@ export function addFigures(dock, { figures }) {
  * Opens the summary's table in a dialog.
  * @param {HTMLElement} parent @param {Comparison} comparison @param {boolean} hasBefore
  */
-export function showAllFigures(parent, { rows }, hasBefore) {
+export function showAllFigures(parent, comparison, hasBefore) {
   const dialog = make(parent, "dialog", "challenge-table");
   dialog.setAttribute("aria-label", "All figures");
   dialog.onclose = () => dialog.remove();
   addButton(dialog, "Close", "close", () => dialog.close());
-  const table = make(dialog, "table");
-  const head = make(table, "tr");
-  for (const text of ["All figures", hasBefore && "before", "now"]) if (text) make(head, "th", "", text).scope = "col";
-  for (const [, label, before, after, hasChanged] of rows) {
-    const row = make(table, "tr", hasChanged ? "is-changed" : "");
-    make(row, "th", "", label).scope = "row";
-    for (const value of hasBefore ? [before, after] : [after]) make(row, "td", "", value);
-  }
+  showFigureTable(dialog, comparison, hasBefore);
   dialog.showModal();
 }

@@ -30,7 +30,7 @@ function drawLagChart(root, { now, before, t, end }) {
   const outlineOf = (/** @type {ChallengeRun} */ { records }) =>
     `M${x(0)},${y(0)}${lagSteps(records, t).map(([from, count]) => `H${x(from)}V${y(count)}`).join("")}H${x(t)}`;
   if (before) svg(chart, "path", { d: `${outlineOf(before)}V${y(0)}Z`, class: "before" });
-  svg(chart, "path", { d: `${outlineOf(now)}V${y(0)}Z`, class: "lag-area" });
+  svg(chart, "path", { d: `${outlineOf(now)}V${y(0)}Z`, class: "lag-area in-log" });
   const lag = waitingAt(now.records, t).length;
   svg(chart, "text", { x: x(t) + 5, y: y(lag) + 2, class: "lag-now" }, String(lag));
   if (!before) return;

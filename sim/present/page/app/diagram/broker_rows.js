@@ -11,7 +11,7 @@ import { countText, drawLine, lineIn, textWidth } from "./text_line.js";
 
 const PADDING = 8, FETCH_MARGIN = 40, HEADER_HEIGHT = 28, FOOTER_HEIGHT = 24;
 const MIN_LABEL_WIDTH = 104, MAX_LABEL_WIDTH = 170;
-const MIN_LOG_HEIGHT = 22, MAX_LOG_GROWTH = 34, MIN_GAP = 10, MAX_GAP = 36, PORT_PITCH = 24;
+const MIN_LOG_HEIGHT = 22, MAX_LOG_GROWTH = 34, MIN_GAP = 6, MAX_GAP = 36, PORT_PITCH = 24;
 /** A smaller gap between two cards has no space for an arrow. */
 const MIN_ARROW_GAP = 20;
 /** The height of a further line of text, and the part of the cluster's width that its lines cannot use. */

@@ -142,7 +142,7 @@ export function drawRecordLog(scene, pen, area, lane, replica) {
     drawRecord(pen, { x: xOf(offset), y, w }, record, styleInLog(scene, lane, replica, offset));
     if (!scene.plan.knows("offset")) continue;
     drawLine(pen, { x: xOf(offset), y: y - 7, w }, [{ text: String(offset), size: 13, colour: "soft" }], true);
-    scene.symbols.add("offsets");
+    if (!scene.plan.isLow) scene.symbols.add("offsets");
   }
   const earlier = stored.length - records.length;
   const gap = { x: area.x, y: y + BOX_HEIGHT / 2, w: xOf(Math.max(first, replica.start || 0)) - area.x - BOX_GAP };

@@ -39,6 +39,7 @@ export class Plan {
     this.excerpts = run.drawings?.order ?? [];
     this.knows = options.knows || (() => true);
     this.pickable = Boolean(options.onPick);
+    this.isLow = Boolean(options.isLow);
     this.stack = options.stackWidth ? new Stack(options.stackWidth) : null;
     this.opened = opened in diagram.lanes;
     this.lanes = this.opened ? [opened] : diagram.lanes.map((_, lane) => lane);

@@ -28,9 +28,15 @@ export function receivedList(scene, group, width) {
 export const marksLateProcessing = ({ plan, pictureIndex }, group) =>
   Boolean(plan.pictures && !plan.opened && reorderedProcessing(plan.pictures, pictureIndex, group, plan.partitions));
 
-/** @param {Plan} plan */
-const hasLongList = plan => !plan.stack
-  && plan.most("received", scene => receivedList(scene, plan.mainGroup, 0)[0]?.records.length || 0) > SHORT_LIST;
+/**
+ * A low diagram spends the height of a wide list only if the list marks a record.
+ * @param {Plan} plan
+ */
+function hasLongList(plan) {
+  const recordsOf = (/** @type {Scene} */ scene) => receivedList(scene, plan.mainGroup, 0)[0]?.records ?? [];
+  return !plan.stack && plan.most("received", scene => recordsOf(scene).length) > SHORT_LIST
+    && (!plan.isLow || plan.most("received marks", scene => recordsOf(scene).some(record => record.mark)) > 0);
+}
 
 /** @param {Scene} scene @param {string} group */
 export const recordsAtGroup = (scene, group) => group === scene.plan.mainGroup && hasLongList(scene.plan) ? []

@@ -14,6 +14,8 @@ interface ClusterViewOptions {
   choice?: DiagramChoice;
   /** The width of a narrow screen in pixels. With it, the diagram stacks its parts. */
   stackWidth?: number;
+  /** Whether the diagram has little height, because it shares a stage with the charts. */
+  isLow?: boolean;
 }
 
 /** What the user has chosen: the opened lane (-1 for all lanes) and the main group. */

@@ -69,6 +69,10 @@ export class Dock {
   get run() { return this.screen.run; }
   /** The time of a new timeline entry. */
   get t() { return entryTime(this.run, this.screen.t); }
+  /** In the settle phase, the diagram has a later state than the one to which an action applies. */
+  get timeText() {
+    return this.screen.t > timelineEnd(this.run) ? "when the traffic ends" : `at ${formatDuration(this.t)}`;
+  }
   get actions() { return new MenuActions(this.run, this.screen.frame, this.t); }
   /** The machines or links that the selection stands for. The user first selects one of several. */
   get targets() { return this.target ? singleTargets(this.target, this.run, this.screen.frame) : []; }
@@ -104,7 +108,7 @@ export class Dock {
     if (this.root.hidden) return;
     if (this.run !== this.shown.run) this.followRun();
     if (this.run !== this.shown.run || this.offeredActions() !== this.shown.actions) this.draw();
-    if (this.clock) setText(this.clock, `at ${formatDuration(this.t)}`);
+    if (this.clock) setText(this.clock, this.timeText);
   }
 
   /** @private @param {MenuTarget | null} target */
@@ -190,7 +194,7 @@ export class Dock {
   /** @private @param {HTMLElement} root @param {MenuTarget} target */
   addSelectionTitle(root, target) {
     const title = make(root, "h2", "", `Selected: ${targetName(target)} `);
-    if (target.kind !== "topic") this.clock = make(title, "small", "", `at ${formatDuration(this.t)}`);
+    if (target.kind !== "topic") this.clock = make(title, "small", "", this.timeText);
   }
 
   /** @private */

@@ -49,7 +49,8 @@ export function listSettings(root, run, target, showsNotes, choose) {
   const { owner, settings } = settingsOf(run, target);
   const additions = additionsOf(run, target);
   if (!settings.length && !additions.length) return false;
-  const section = addSection(root, showsNotes ? owner : `Settings of ${owner}`, owner);
+  const isOwn = owner === `${target.kind} ${target.name}`;
+  const section = addSection(root, showsNotes ? owner : isOwn ? "Settings" : `Settings of ${owner}`, owner);
   for (const setting of settings) addSetting(section, setting, showsNotes, choose);
   for (const action of additions) addActionButton(section, action, showsNotes, () => choose(action));
   return true;

@@ -143,7 +143,7 @@ const SETTINGS = {
       }),
     },
     {
-      key: "partitioner", label: "Choice of the partition",
+      key: "partitioner", label: "Partitioner",
       note: "By key, all records of a key go to one partition. Round-robin ignores the key.",
       ...listed("producers.NAME.partition", "partitioner",
         { "by key": pair("null", "default"), "round-robin": pair("round_robin", "round-robin") }),

@@ -54,20 +54,24 @@ function columnsOf(runs) {
  * @param {HTMLElement} root @param {NonNullable<Run["comparison"]>} comparison
  */
 export function showChangeTable(root, comparison) {
-  const { change, rows } = comparison;
-  make(root, "p", "change-heading", keepUnitsAttached(`${change}. ${trafficText(comparison)}`));
+  make(root, "p", "change-heading", keepUnitsAttached(`${comparison.change}. ${trafficText(comparison)}`));
+  showFigureTable(root, comparison, true);
+}
+
+/** @param {HTMLElement} root @param {Comparison} comparison @param {boolean} hasBefore */
+export function showFigureTable(root, { rows }, hasBefore) {
   if (rows.some(([, , , , , isDiscounted]) => isDiscounted)) {
     make(root, "p", "change-note", "* This figure does not count as better, because more records are missing.");
   }
   const table = make(root, "table", "change-table");
   const head = make(table, "tr");
   make(head, "td");
-  for (const label of ["before", "after"]) make(head, "th", "", label).scope = "col";
+  for (const label of hasBefore ? ["before", "after"] : ["value"]) make(head, "th", "", label).scope = "col";
   const ordered = [true, false].flatMap(differs => rows.filter(([, , , , hasChanged]) => hasChanged === differs));
   for (const [, label, before, after, hasChanged, isDiscounted] of ordered) {
     const line = make(table, "tr", isDiscounted ? "is-discounted" : hasChanged ? "is-changed" : "");
     make(line, "th", "", label).scope = "row";
-    make(line, "td", "", keepUnitsAttached(before));
+    if (hasBefore) make(line, "td", "", keepUnitsAttached(before));
     make(line, "td", "", keepUnitsAttached(after) + (isDiscounted ? "*" : ""));
   }
 }

@@ -306,7 +306,8 @@ export class FirstScreen {
       if (!this.hidesFuture) this.options.onPick?.(target, element);
     };
     const { knows, onPick: isPickable } = this.options;
-    const viewOptions = { onPick: isPickable && onPick, knows, choice: this.choice, stackWidth };
+    const isLow = root.matches(".in-stage");
+    const viewOptions = { onPick: isPickable && onPick, knows, choice: this.choice, stackWidth, isLow };
     return {
       strips: new FlowStrips(this.strips, this.player.legend, run, this.runs, this.until),
       track: new StepTrack(this.player.track, this.steps, run.end, index => this.goToStep(index)),

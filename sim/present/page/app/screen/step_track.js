@@ -84,7 +84,8 @@ export class StepTrack {
     if (hasFocus) this.buttons[step].focus({ preventScroll: true });
     this.span.style.left = `${this.positions[step]}px`;
     this.span.style.width = `${Math.max(0, (this.positions[step + 1] ?? this.x(t)) - this.positions[step])}px`;
-    this.clock.style.left = `max(1.6em, ${this.x(t)}px)`;  // it must not cover the speed
+    // The clock must cover neither the speed nor the legend.
+    this.clock.style.left = `clamp(1.6em, ${this.x(t)}px, 100% - 1em)`;
     setText(this.clock, formatMoment(t, this.end));
     for (const tick of this.ticks) tick.label.hidden = Math.abs(this.x(tick.t) - this.x(t)) < LABEL_DISTANCE * this.em;
   }

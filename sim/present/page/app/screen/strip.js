@@ -26,6 +26,7 @@ export class Strip {
     this.until = until;
     const row = make(parent, "div", "strip");
     const heading = make(row, "div", "strip-title");
+    heading.title = meaning;  // a stage shows only the title
     make(heading, "b", "", title);
     make(heading, "span", "strip-top", top);
     make(heading, "span", "strip-meaning", meaning);

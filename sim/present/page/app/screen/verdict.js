@@ -8,14 +8,14 @@ function labelOf(run, { label, client }) {
 }
 
 /**
- * Such as "12 redeliveries → 0" or "lag, peak 3,000 → 5".
+ * Such as "12 redeliveries → 0", "0 → 12 redeliveries" or "lag, peak 3,000 → 5".
  * @param {Run} run @param {ComparedFigure} figure
  */
 function changeText(run, figure) {
   const { before, after, count, worse } = figure;
   const label = labelOf(run, figure);
   if (!count) return `${label} ${before} → ${after}`;
-  return worse ? `${after} ${label} (before: ${before})` : `${before} ${label} → ${after}`;
+  return worse ? `${before} → ${after} ${label}` : `${before} ${label} → ${after}`;
 }
 
 /** @param {Comparison} comparison */
