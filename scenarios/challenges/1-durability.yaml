@@ -27,7 +27,7 @@ challenge:
   setup: The producer writes to broker 1. Brokers 2 and 3 keep copies.
   button: Cut broker 1 off
   causes:
-    Broker 1 is cut off. With acks=1, it still acknowledges alone.: fault
+    Broker 1 is cut off from its followers. With acks=1, it still acknowledges alone.: fault
     Broker 2 becomes the leader, without those records.: time(leader(orders-0) == 2)
     Broker 1 returns, and deletes them.: time(count(truncations(orders-0 on broker 1)) > 0)
   goal: lost(checkout) == 0
@@ -42,8 +42,8 @@ challenge:
     acks-all:
       button: "Wait for the copies: acks=all"
       explanation: >-
-        With acks=all, broker 1 could not acknowledge alone. The producer kept the records, and sent them to the new
-        leader.
+        With acks=all and a minimum of two in-sync replicas, broker 1 could not acknowledge alone. The producer sent the
+        records again, to the new leader.
       cost: Writes wait until the producer finds the new leader.
     min-isr:
       button: Require three in-sync replicas

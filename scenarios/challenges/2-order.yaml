@@ -24,13 +24,13 @@ expect:
   - six-partitions: [out_of_key_order(shipping) == 4, split_keys(checkout) == 4]
 challenge:
   measure: order
-  setup: The producer spreads its records over three partitions in turn.
+  setup: This producer ignores the keys, and spreads its records over three partitions in turn.
   button: Slow down consumer 1
   causes:
     The records of one key go to different partitions.: time(acked(checkout) == 5)
     Consumer 1 becomes slow, and the others overtake it.: fault
   goal: out_of_key_order(shipping) == 0
-  rule: Kafka keeps the order only within a partition, so one key needs one partition.
+  rule: Kafka keeps the order only within a partition, so the records of a key must share one.
   repairs:
     one-in-flight:
       button: Send one request at a time

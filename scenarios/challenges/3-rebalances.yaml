@@ -11,6 +11,7 @@ consumers:
     topics: [orders]
     process: 100ms
     members: { 2: { on.revoked: 8s } }   # member 2 saves its state before it gives up a partition
+    config: { partition.assignment.strategy: roundrobin }   # all variants then start with the same owners
 timeline:
   - { id: fault, at: 3.9s, join: shipping }
 variants:
@@ -20,6 +21,7 @@ variants:
   static: { consumers.shipping.static: true }
   heartbeats: { consumers.shipping.config.heartbeat.interval.ms: 500 }
 expect:
+  - owner(shipping, orders-1) == shipping/2 at 3s
   - harm: paused_partition_seconds(shipping) > 23s
   - cooperative:
       - paused_partition_seconds(shipping) < 3.5s
@@ -35,7 +37,8 @@ challenge:
   setup: Consumer 2 needs 8 s to save its state before it gives up a partition.
   button: Start consumer 3
   causes:
-    In this eager rebalance, every consumer gives up all its partitions.: time(count(assignment(shipping/1)) == 0)
+    After their next heartbeat, the consumers give up all partitions. This is an eager rebalance.:
+      time(count(assignment(shipping/1)) == 0)
     The whole group waits while consumer 2 saves its state.: time(callbacks(shipping/2, revoked) > 0)
     The partitions are assigned again.: time(count(assignment(shipping/3)) == 1)
   goal: paused_partition_seconds(shipping) < 5s
@@ -44,8 +47,8 @@ challenge:
     sticky:
       button: Use the sticky assignor
       explanation: >-
-        Fewer partitions change their owner. But the rebalance is still eager: every consumer first gives up all its
-        partitions.
+        This assignor returns partitions to their old owners. But the rebalance is still eager: every consumer first
+        gives up all its partitions.
     cooperative:
       button: Rebalance cooperatively
       explanation: >-

@@ -24,9 +24,9 @@ function drawProducer(root, moment) {
     const earlier = before?.records[i]?.isLost ? "was-lost" : "";
     addBox(boxes, record, `${state && `is-${state}`} ${earlier}`, record.sent, moment);
   });
-  const count = before?.records.filter(record => record.isLost && record.sent <= t).length;
-  const parts = [notes.has("waiting") && "empty box: waiting", notes.has("failed") && "crossed out: failed",
-    count && `before: ${count} lost`];
+  const wasLost = before?.records.some(record => record.isLost && record.sent <= t);
+  const parts = [notes.has("waiting") && "unfilled: not yet acknowledged", notes.has("failed") && "crossed out: failed",
+    wasLost && "grey bar: lost before the change"];
   addNote(body, parts.filter(Boolean).join(" · ")).classList.add("row-note");
   return row;
 }

@@ -54,6 +54,7 @@ function drawLastProcessed(root, moment) {
 export const LAG = {
   draw(root, moment) {
     const { now: { run, records }, t } = moment;
+    make(make(root, "p", "picture-heading"), "b", "", "Not yet processed");
     for (const partition of partitionsOf(run)) {
       const { head, boxes } = addRow(root, `Partition ${numberOf(partition)}`, "partition-row");
       addOwner(head, run, partition, t);

@@ -102,7 +102,7 @@ export const REBALANCES = {
     ...pausesOf(of).map(pause => pause[1])])),
   harm(amount, of) {
     const count = new Set(pausesOf(of).map(pause => pause[2])).size;
-    return `${pluralize(count, "partition pauses", "partitions pause")}, for ${amount} in total`;
+    return `The pauses of ${pluralize(count, "partition")} add up to ${amount}`;
   },
   repaired: (before, after) => `${before} of pauses → ${after}`,
 };
