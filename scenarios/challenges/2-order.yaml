@@ -24,7 +24,7 @@ expect:
   - six-partitions: [out_of_key_order(shipping) == 4, split_keys(checkout) == 4]
 challenge:
   measure: order
-  setup: This producer ignores the keys, and spreads its records over three partitions in turn.
+  setup: This producer ignores keys, and writes to three partitions in turn.
   button: Slow down consumer 1
   causes:
     The records of one key go to different partitions.: time(acked(checkout) == 5)

@@ -157,13 +157,13 @@ void LibrdkafkaProducer::arm(Turn& turn) {
 
 std::vector<std::pair<TopicPartition, RecordRun>> LibrdkafkaProducer::unsent() const {
   std::vector<std::pair<TopicPartition, RecordRun>> records;
-  const auto add = [&records](const RingBuffer<ProducerBatch>& batches) {
+  const auto add = [&records](const auto& batches) {
     for (const ProducerBatch& batch : batches)
       if (batch.serial == 0)
         for (const RecordRun& run : batch.runs) records.emplace_back(batch.partition, run);
   };
   for (const auto& [node, broker] : brokers_) add(broker.built);
-  for (const auto& [tp, partition] : partitions_) add(partition.queue.batches());
+  for (const auto& [tp, partition] : partitions_) add(partition.queue);
   for (const auto& [id, topic] : topics_)
     for (const Unassigned& entry : topic.unassigned) records.emplace_back(TopicPartition{id, -1}, entry.run);
   if (blocked_) records.emplace_back(TopicPartition{blocked_->topic, -1}, blocked_->run);
@@ -174,7 +174,7 @@ const ProducerBatch* LibrdkafkaProducer::head(TopicPartition tp) const {
   const auto found = partitions_.find(tp);
   if (found == partitions_.end()) return nullptr;
   const Partition& partition = found->second;
-  if (!partition.queue.empty()) return &partition.queue.batches().front();
+  if (!partition.queue.empty()) return &partition.queue.front();
   if (partition.outstanding > 0)
     for (const ProducerBatch& batch : brokers_.at(partition.destination).built)
       if (batch.partition == tp) return &batch;

@@ -62,17 +62,18 @@ void PartitionQueue::append(TopicPartition tp, RecordRun run, const ProducerConf
   records_ += run.count;
   bytes_ += run.count * payload_bytes(run);
   const std::int32_t most = config.librdkafka.batch_num_messages;
-  if (!batches_.empty()) fill(batches_.back(), run, most);
+  if (!later_.empty()) fill(later_.back(), run, most);
   while (run.count > 0) {
     const std::int32_t limit = std::min(config.batch_size, config.max_request_size) - kRequestOverhead;
-    if (!batches_.empty()) batches_.back().append_closed = true;
-    fill(batches_.emplace_back(empty_batch(tp, run, limit, ++last_number_)), run, most);
+    if (!later_.empty()) later_.back().append_closed = true;
+    fill(later_.emplace_back(empty_batch(tp, run, limit, ++last_number_)), run, most);
   }
 }
 
 ProducerBatch PartitionQueue::take_head() {
-  ProducerBatch batch = std::move(batches_.front());
-  batches_.pop_front();
+  RingBuffer<ProducerBatch>& first = earlier_.empty() ? later_ : earlier_;
+  ProducerBatch batch = std::move(first.front());
+  first.pop_front();
   records_ -= batch.record_count;
   bytes_ -= batch.pool_bytes;
   batch.append_closed = true;
@@ -82,24 +83,17 @@ ProducerBatch PartitionQueue::take_head() {
 void PartitionQueue::put_back(ProducerBatch batch) {
   records_ += batch.record_count;
   bytes_ += batch.pool_bytes;
-  std::size_t position = 0, end = batches_.size();
-  while (position < end) {
-    const std::size_t middle = (position + end) / 2;
-    if (batches_[middle].number < batch.number)
-      position = middle + 1;
-    else
-      end = middle;
-  }
-  if (position == 0)
-    batches_.push_front(std::move(batch));
-  else
-    batches_.insert(position, std::move(batch));
+  for (; !earlier_.empty() && earlier_.back().number >= batch.number; earlier_.pop_back())
+    later_.push_front(std::move(earlier_.back()));
+  for (; !later_.empty() && later_.front().number < batch.number; later_.pop_front())
+    earlier_.push_back(std::move(later_.front()));
+  later_.push_front(std::move(batch));
 }
 
 std::vector<ProducerBatch> PartitionQueue::take_expired(Instant limit) {
   std::vector<ProducerBatch> expired;
-  while (!batches_.empty() && batches_.front().created <= limit) {
-    const bool closed = batches_.front().append_closed;
+  while (!empty() && front().created <= limit) {
+    const bool closed = front().append_closed;
     ProducerBatch batch = take_head();
     std::int32_t count = 0;
     for (const RecordRun& run : batch.runs) count += records_until(run, limit);
@@ -120,7 +114,7 @@ bool PartitionQueue::reaches_limits(const ProducerConfig& config) const {
 }
 
 Instant PartitionQueue::due_at(const ProducerConfig& config, bool flushing) const {
-  const ProducerBatch& head = batches_.front();
+  const ProducerBatch& head = front();
   const Instant lingered = flushing || reaches_limits(config) ? head.created : later(head.created, config.linger);
   return std::max(lingered, later(head.last_attempt, head.backoff));
 }

@@ -21,7 +21,7 @@ class PartitionQueue {
   void append(TopicPartition tp, RecordRun run, const ProducerConfig& config);
   /// Removes the first batch. It takes no more records.
   ProducerBatch take_head();
-  /// Puts a batch back at its old place.
+  /// Puts a batch back at its old place. The time depends on the distance from the batch that was put back last.
   void put_back(ProducerBatch batch);
   /// Removes the records that were passed to produce() at or before `limit`. A batch that has been built for a request
   /// expires as a whole with its first record.
@@ -33,16 +33,25 @@ class PartitionQueue {
   /// these limits already, more records do not change due_at(), and the result is kUnlimited.
   std::int64_t records_below_limits(const RecordRun& next, const ProducerConfig& config) const;
 
-  bool empty() const { return batches_.empty(); }
-  const RingBuffer<ProducerBatch>& batches() const { return batches_; }
+  bool empty() const { return later_.empty(); }
+  const ProducerBatch& front() const { return (*this)[0]; }
+  const ProducerBatch& operator[](std::size_t index) const {
+    return index < earlier_.size() ? earlier_[index] : later_[index - earlier_.size()];
+  }
+  IndexIterator<const PartitionQueue, const ProducerBatch> begin() const { return {this, 0}; }
+  IndexIterator<const PartitionQueue, const ProducerBatch> end() const {
+    return {this, earlier_.size() + later_.size()};
+  }
 
   friend bool operator==(const PartitionQueue&, const PartitionQueue&) = default;
-  FIELDS(batches_, records_, bytes_, last_number_)
+  FIELDS(earlier_, later_, records_, bytes_, last_number_)
 
  private:
   bool reaches_limits(const ProducerConfig& config) const;
 
-  RingBuffer<ProducerBatch> batches_;  // ordered by their numbers
+  // The batches in the order of their numbers. Thousands can return one after another, so the queue is split where the
+  // last one was put back. `later_` is empty only if `earlier_` is.
+  RingBuffer<ProducerBatch> earlier_, later_;
   std::int64_t records_ = 0;
   std::int64_t bytes_ = 0;
   std::uint64_t last_number_ = 0;

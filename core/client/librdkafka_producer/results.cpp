@@ -111,7 +111,7 @@ void LibrdkafkaProducer::on_success(const ProducerBatch& batch, Offset base_offs
   if (config_.enable_idempotence) {
     Partition& partition = partitions_.at(batch.partition);
     // L-20: the library assumes that a broker accepts no gap, so it reports all earlier records as delivered.
-    while (!partition.queue.empty() && partition.queue.batches().front().number < batch.number)
+    while (!partition.queue.empty() && partition.queue.front().number < batch.number)
       acknowledge(partition.queue.take_head(), Offset{}, turn);
     partition.next_acknowledged = advance_sequence(batch.base_sequence, batch.record_count);
   }
@@ -202,7 +202,7 @@ void LibrdkafkaProducer::expire(Turn& turn) {
       fail(batch, ErrorCode::LOCAL_MSG_TIMED_OUT, turn);
       expired = true;
     }
-    if (!partition.queue.empty()) oldest_ = std::min(oldest_, partition.queue.batches().front().created);
+    if (!partition.queue.empty()) oldest_ = std::min(oldest_, partition.queue.front().created);
   }
   if (!expired) return;
   if (config_.enable_idempotence && identity_.producer_id.known()) request_bump(ErrorCode::LOCAL_MSG_TIMED_OUT);

@@ -284,8 +284,16 @@ class ExerciseReader {
   Exercise exercise_;
 };
 
+// The text of the scenario without its choices. Reading them again for each choice would take quadratic time.
+std::string text_without_choices(Node root) {
+  root.find("exercise")->find("change")->fields.clear();
+  return yaml_text(root);
+}
+
 // A value can need another change, so it is tried with the start and with the solution.
-void try_choices(const Exercise& exercise, const Place& solution, Diagnostics& diagnostics) {
+void try_choices(const Exercise& exercise, const Node& root, Diagnostics& diagnostics) {
+  const Place& solution = root.find("exercise")->find_field("solution")->place;
+  const std::string text = text_without_choices(root);
   if (const std::string reason = scenarios_of(exercise, exercise.solution).rejection; !reason.empty())
     diagnostics.error(solution, "the solution is invalid: " + reason);
   for (std::size_t i = 0; i < exercise.settings.size(); ++i) {
@@ -293,7 +301,7 @@ void try_choices(const Exercise& exercise, const Place& solution, Diagnostics& d
     for (const std::string& value : sample_values(setting)) {
       const auto rejection = [&](Attempt attempt) {
         attempt[i] = value;
-        return scenarios_of(exercise, attempt).rejection;
+        return first_error(exercise.file, text, sets_of(exercise, attempt));
       };
       if (const std::string reason = rejection(exercise.start);
           !reason.empty() && !rejection(exercise.solution).empty())
@@ -325,10 +333,9 @@ LoadedExercise read_exercise(const std::string& file, bool tries_choices) {
   diagnostics.add_source(file, loaded.texts.front());
   const Node root = parse_yaml(file, loaded.texts.front(), diagnostics);
   LoadedExercise read;
-  if (const Node* section = root.find("exercise")) {
+  if (root.find("exercise") != nullptr) {
     read.exercise = ExerciseReader{root, diagnostics}.read(loaded.scenarios.front());
-    if (tries_choices && !diagnostics.has_errors())
-      try_choices(*read.exercise, section->find_field("solution")->place, diagnostics);
+    if (tries_choices && !diagnostics.has_errors()) try_choices(*read.exercise, root, diagnostics);
   } else {
     diagnostics.error({file, 0, 0}, "this scenario has no key 'exercise'; kafkasim run runs it");
   }

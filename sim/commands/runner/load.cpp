@@ -72,6 +72,12 @@ TrialLoad trial_load(const WrittenScenario& changed, LoadOptions options) {
 
 }  // namespace
 
+std::string first_error(const std::string& file, const std::string& text, const std::vector<std::string>& sets) {
+  for (const Diagnostic& finding : trial_load({file, text, sets}, {}).diagnostics)
+    if (finding.severity == Diagnostic::Severity::error) return printable(finding.message);
+  return "";
+}
+
 void make_printable(std::vector<Diagnostic>& findings) {
   for (Diagnostic& finding : findings) {
     finding.message = printable(finding.message);

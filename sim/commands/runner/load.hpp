@@ -24,6 +24,9 @@ std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>&
                                                  const Terminal& terminal, bool& failed,
                                                  std::vector<std::string>* texts = nullptr);
 
+/// The message of the first error in a scenario's text, or "".
+std::string first_error(const std::string& file, const std::string& text, const std::vector<std::string>& sets);
+
 /// Escapes the characters that a terminal would obey.
 void make_printable(std::vector<Diagnostic>& findings);
 

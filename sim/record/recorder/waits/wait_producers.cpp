@@ -62,7 +62,7 @@ void WaitReader::read_batches(HostIndex host, const core::Producer& producer) {
   };
   for (const core::Producer::SentRequest& sent : producer.requests())
     for (const core::ProducerBatch& batch : sent.batches) collect(batch, sent.node);
-  const auto collect_until_unwritten = [&](const RingBuffer<core::ProducerBatch>& batches, NodeId node = {}) {
+  const auto collect_until_unwritten = [&](const auto& batches, NodeId node = {}) {
     for (const core::ProducerBatch& batch : batches)
       if (collect(batch, node)) return;
   };
@@ -73,7 +73,7 @@ void WaitReader::read_batches(HostIndex host, const core::Producer& producer) {
     for (const core::ProducerBatch& batch : broker.in_flight) collect(batch, node);
     for (const core::ProducerBatch& batch : broker.built) collect(batch, NodeId{});
   }
-  for (const auto& [tp, partition] : librdkafka->partitions()) collect_until_unwritten(partition.queue.batches());
+  for (const auto& [tp, partition] : librdkafka->partitions()) collect_until_unwritten(partition.queue);
   for (const auto& [id, topic] : librdkafka->topics())
     if (!topic.unassigned.empty())
       roots_.push_back(
