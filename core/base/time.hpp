@@ -29,9 +29,28 @@ inline constexpr Instant kStart{};
 inline constexpr Instant kEarliest = kStart - 1h;
 inline constexpr Instant kNever{Duration{std::numeric_limits<std::int64_t>::max()}};
 
-constexpr std::int64_t nanoseconds(Instant at) { return at.time_since_epoch().count(); }
-constexpr std::int64_t nanoseconds(Duration span) { return span.count(); }
-constexpr Instant at_nanoseconds(std::int64_t value) { return Instant{Duration{value}}; }
+constexpr std::int64_t nanoseconds(Instant at) { return __builtin_bit_cast(std::int64_t, at); }
+constexpr std::int64_t nanoseconds(Duration span) { return __builtin_bit_cast(std::int64_t, span); }
+constexpr Instant at_nanoseconds(std::int64_t value) { return __builtin_bit_cast(Instant, value); }
+
+// In a file that is not optimized, an operator of <chrono> makes up to eight calls. These overloads make one.
+#define KAFKASIM_TIME_OPERATOR(Result, op, Left, Right)                                                            \
+  constexpr Result operator op(Left a, Right b) {                                                                  \
+    return __builtin_bit_cast(Result, __builtin_bit_cast(std::int64_t, a) op __builtin_bit_cast(std::int64_t, b)); \
+  }
+#define KAFKASIM_TIME_COMPARISONS(Time)        \
+  KAFKASIM_TIME_OPERATOR(bool, <, Time, Time)  \
+  KAFKASIM_TIME_OPERATOR(bool, <=, Time, Time) \
+  KAFKASIM_TIME_OPERATOR(bool, >, Time, Time)  \
+  KAFKASIM_TIME_OPERATOR(bool, >=, Time, Time) \
+  KAFKASIM_TIME_OPERATOR(bool, ==, Time, Time)
+KAFKASIM_TIME_COMPARISONS(Instant)
+KAFKASIM_TIME_COMPARISONS(Duration)
+KAFKASIM_TIME_OPERATOR(Duration, -, Instant, Instant)
+KAFKASIM_TIME_OPERATOR(Instant, -, Instant, Duration)
+KAFKASIM_TIME_OPERATOR(Instant, +, Instant, Duration)
+#undef KAFKASIM_TIME_COMPARISONS
+#undef KAFKASIM_TIME_OPERATOR
 
 /// `from + span`, or kNever when either is infinite.
 constexpr Instant later(Instant from, Duration span) {

@@ -220,14 +220,16 @@ bool has_parts(In in) {
 
 // The member received records at one of the stated rates, and that is more than it can process.
 bool was_overloaded(In in) {
-  const ConsumerDriver* driver =
-      process(in, "member") < in.run.facts.hosts.size() ? in.run.view.consumer_driver(process(in, "member")) : nullptr;
+  const HostIndex member = process(in, "member");
+  const ConsumerDriver* driver = member < in.run.facts.hosts.size() ? in.run.view.consumer_driver(member) : nullptr;
   const Instant from = time(in, "from"), to = time(in, "to");
+  const auto log_end_at = [member](const ReadProgress& progress, Instant at) {
+    const ProgressPoint* point = progress.last_until(at);
+    return point != nullptr && point->at == at && point->owner == member ? point->log_end : 0;
+  };
   std::int64_t records = 0;
   for (const ReadProgress& progress : in.run.facts.waits.progress)
-    for (const ProgressPoint& point : progress.points)
-      if (point.owner == process(in, "member") && (point.at == from || point.at == to))
-        records += point.at == from ? -point.log_end : point.log_end;
+    records += log_end_at(progress, to) - log_end_at(progress, from);
   if (driver == nullptr || to <= from) return false;
   const std::int64_t rate = records * 1'000'000 / ((to - from) / 1ms), least = number(in.clause, "least");
   Duration per_record = mean_time(driver->member.process);

@@ -143,14 +143,12 @@ Inflow inflow_of(In in, HostIndex member) {
   Inflow inflow;
   for (const ReadProgress& progress : in.run.facts.waits.progress) {
     if (progress.group != in.run.facts.hosts[member].spec) continue;
-    std::int64_t first = 0;
-    for (const ProgressPoint& point : progress.points) {
-      if (point.at <= from) first = point.log_end;
-      if (point.at != to) continue;
-      inflow.of_group += point.log_end - first;
-      if (states(in, "hot", progress.partition)) inflow.of_hot += point.log_end - first;
-      if (point.owner == member && point.position >= 0) ++inflow.partitions;
-    }
+    const ProgressPoint *const first = progress.last_until(from), *const last = progress.last_until(to);
+    if (last == nullptr || last->at != to) continue;
+    const std::int64_t records = last->log_end - (first == nullptr ? 0 : first->log_end);
+    inflow.of_group += records;
+    if (states(in, "hot", progress.partition)) inflow.of_hot += records;
+    if (last->owner == member && last->position >= 0) ++inflow.partitions;
   }
   return inflow;
 }

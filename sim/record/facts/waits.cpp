@@ -99,4 +99,10 @@ std::string_view name(WaitKind kind) {
   return kNames[static_cast<std::size_t>(kind)];
 }
 
+const ProgressPoint* ReadProgress::last_until(Instant at) const {
+  const auto next =
+      std::partition_point(points.begin(), points.end(), [at](const ProgressPoint& point) { return point.at <= at; });
+  return next == points.begin() ? nullptr : &*std::prev(next);
+}
+
 }  // namespace kafkasim::sim

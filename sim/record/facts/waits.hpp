@@ -241,6 +241,9 @@ struct ReadProgress {
   std::int32_t group = 0;
   TopicPartition partition{};
   std::vector<ProgressPoint> points;  // all partitions have their points at the same times, from their creation on
+
+  /// The last point at or before that time, or null.
+  const ProgressPoint* last_until(Instant at) const;
 };
 
 /// Sample i shows the state at samples[i].at, before event samples[i].event. It stands for the time from

@@ -32,7 +32,7 @@ class RecordClasses {
         return;
       }
       const bool runs = host_.producer() != nullptr && id.client == host_.node.value();
-      const IntervalSet& there = stored_.records(host_.index, payload.partition);
+      const IntervalSet& there = stored_.records(host_.index, payload.partition).set();
       for (const RecordRun& run : payload.runs) {
         missing[payload.partition] += there.count(run.first, run.first + run.count);
         add_unacknowledged(payload.partition, run.first, run.count, pending ? payload.closed : payload.done, !pending,
@@ -79,7 +79,7 @@ class RecordClasses {
     for (const auto& [tp, marked] : marks) {
       std::int64_t& removed = verdict_.by_partition[tp].removed = marked.anywhere.size() - marked.counted.size();
       for (const auto& [first, end] : marked.anywhere.intervals())
-        removed -= stored_.records(host_.index, tp).count(first, end);
+        removed -= stored_.records(host_.index, tp).set().count(first, end);
     }
     for (const auto& [tp, counts] : history_.by_partition) {
       std::int64_t removed = counts.removed;
@@ -118,7 +118,7 @@ class RecordClasses {
       verdict_.lost_records.insert(first, end);
     };
     for (const RecordRun& run : payload.runs)
-      each_gap(stored_.records(host_.index, payload.partition), run.first, run.first + run.count,
+      each_gap(stored_.records(host_.index, payload.partition).set(), run.first, run.first + run.count,
                [&](std::int64_t first, std::int64_t end) { each_gap(removed, first, end, lose); });
   }
 
@@ -150,7 +150,7 @@ class RecordClasses {
         if (wanted.count(first, end) > 0) to.insert(first, end);
     };
     if (const auto partitions = stored_.producers().find(host_.index); partitions != stored_.producers().end())
-      for (const auto& [tp, partition] : partitions->second) add(in_log_, partition.records);
+      for (const auto& [tp, partition] : partitions->second) add(in_log_, partition.records.set());
     for (const auto& [tp, compacted] : history_.compacted) add(removed_, compacted.anywhere);
     for (const auto& [id, removal] : history_.removed)
       if (const Payload* payload = history_.payloads.find(id))

@@ -22,6 +22,25 @@ void each_stored(const Batch& batch, const Payload& payload, Use&& use) {
 
 }  // namespace
 
+std::int64_t StoredIndices::insert(std::int64_t begin, std::int64_t end) {
+  std::int64_t known = 0;
+  if (begin >= end_) {
+    appended_.emplace_back(begin, end);
+  } else {
+    set();
+    known = set_.insert(begin, end);
+  }
+  end_ = std::max(end_, end);
+  size_ += end - begin - known;
+  return known;
+}
+
+const IntervalSet& StoredIndices::set() const {
+  for (const auto& [begin, end] : appended_) set_.insert(begin, end);
+  if (!appended_.empty()) appended_.clear();  // threads share the empty set
+  return set_;
+}
+
 void StoredRecords::add(TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload) {
   StoredOfProducer& at = producers_[producer][tp];
   const Instant date = date_of(payload);
@@ -30,7 +49,7 @@ void StoredRecords::add(TopicPartition tp, HostIndex producer, const Batch& batc
   each_stored(batch, payload, [&](const RecordRun& run) {
     const std::int64_t begin = run.first, end = run.first + run.count;
     if (copies != first_copies_.end())
-      each_gap(at.records, begin, end, [&](std::int64_t from, std::int64_t to) {
+      each_gap(at.records.set(), begin, end, [&](std::int64_t from, std::int64_t to) {
         copies->second.push_back({date, tp, batch.base_offset, from, to});
       });
     const std::int64_t again = at.records.insert(begin, end);
@@ -85,8 +104,8 @@ void StoredRecords::add_settled(TopicPartition tp, const RecordSummary& read) {
   at.latest = read.end;
 }
 
-const IntervalSet& StoredRecords::records(HostIndex producer, TopicPartition tp) const {
-  static const IntervalSet kNothing;
+const StoredIndices& StoredRecords::records(HostIndex producer, TopicPartition tp) const {
+  static const StoredIndices kNothing;
   const auto of = producers_.find(producer);
   if (of == producers_.end()) return kNothing;
   const auto at = of->second.find(tp);

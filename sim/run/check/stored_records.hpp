@@ -16,12 +16,27 @@ namespace kafkasim::sim {
 struct Payload;
 struct RecordSummary;
 
+/// A set of record indices. Keys spread a producer's records over the partitions, so each record can be an interval.
+/// Most runs add them in ascending order and ask only for their number, which needs no tree.
+class StoredIndices {
+ public:
+  /// Adds [begin, end), and returns how many of its indices were there already.
+  std::int64_t insert(std::int64_t begin, std::int64_t end);
+  std::int64_t size() const { return size_; }
+  const IntervalSet& set() const;
+
+ private:
+  mutable IntervalSet set_;
+  mutable std::vector<std::pair<std::int64_t, std::int64_t>> appended_;  // not yet in `set_`
+  std::int64_t end_ = 0, size_ = 0;
+};
+
 /// Records of one producer in one partition.
 struct StoredOfProducer {
   DatedCount in_log;        // distinct records
   DatedCount duplicated;    // further copies
   DatedCount reordered;     // stored after a later one
-  IntervalSet records;      // by index; without those that were settled
+  StoredIndices records;    // by index; without those that were settled
   std::int64_t latest = 0;  // index after the latest record stored so far
 };
 
@@ -54,7 +69,7 @@ class StoredRecords {
   /// Records with a further copy, by index with their producer.
   const IdMap<HostIndex, IntervalSet>& duplicates() const { return duplicates_; }
   /// What is stored of that producer there; records of settled batches left out.
-  const IntervalSet& records(HostIndex producer, TopicPartition tp) const;
+  const StoredIndices& records(HostIndex producer, TopicPartition tp) const;
   const std::vector<MisplacedRecords>& misplaced() const { return misplaced_; }
 
  private:

@@ -1,26 +1,20 @@
 #include "sim/run/history/paged_counts.hpp"
 
 #include <algorithm>
-#include <limits>
 
 namespace kafkasim::sim {
 
-void PagedCounts::add_to_list(std::size_t bucket, std::int64_t times) {
-  constexpr std::size_t kLongestList = 4096;  // as large as two pages
-  constexpr std::uint16_t kLargest = std::numeric_limits<std::uint16_t>::max();
-  static_assert(kPages * kPage <= kLargest);
-  if (list_.size() < kLongestList && times <= kLargest)
-    list_.push_back({static_cast<std::uint16_t>(bucket), static_cast<std::uint16_t>(times)});
-  else
-    page(bucket / kPage)[bucket % kPage] += times;
+void PagedCounts::add_to_pages(std::size_t number, std::size_t slot, std::int64_t times) {
+  page(number)[slot] += times;
+  for (const Addition addition : list_) page(addition.bucket / kPage)[addition.bucket % kPage] += addition.times;
+  if (list_.capacity() > kPagedList) list_ = std::vector<Addition>{};
+  list_.clear();
+  sorted_ = 0;
 }
 
 void PagedCounts::own(std::size_t number) {
   pages_.resize(kPages);
   pages_[number] = pages_[number] == nullptr ? new Page : new Page{*pages_[number]};
-  sorted_ = 0;
-  for (const Addition addition : std::exchange(list_, {}))
-    page(addition.bucket / kPage)[addition.bucket % kPage] += addition.times;
 }
 
 void PagedCounts::sort_list() const {

@@ -7,6 +7,15 @@ namespace kafkasim::sim {
 
 EventQueue::EventQueue() : window_(2 * kWindowLimit) {}
 
+[[gnu::noinline]] void EventQueue::push_entry(std::uint64_t at, std::uint64_t what, std::uint64_t cause) {
+  INVARIANT(instant_of(at) >= floor(), "nothing is scheduled before the present");
+  ++size_;
+  if (at <= base_)
+    insert_in_window(at, what, cause);
+  else
+    append_to_bucket(at, what, cause);
+}
+
 void EventQueue::add_chunk(Bucket& bucket, int level, std::uint32_t digit) {
   std::uint32_t chunk = free_;
   if (chunk == kNone) {

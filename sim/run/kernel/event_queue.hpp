@@ -27,14 +27,9 @@ class EventQueue {
   EventQueue();
 
   /// Inserts behind everything already queued for that instant. event.at must not lie before the last popped time.
-  void push(const Event& event) {
-    INVARIANT(event.at >= floor(), "nothing is scheduled before the present");
+  [[gnu::always_inline]] void push(const Event& event) {
     const Entry entry = packed(event);
-    ++size_;
-    if (entry.at <= base_)
-      insert_in_window(entry.at, entry.what, entry.cause);
-    else
-      append_to_bucket(entry.at, entry.what, entry.cause);
+    push_entry(entry.at, entry.what, entry.cause);
   }
 
   /// The earliest event. Not const: it may sort the next bucket into the window, which nobody can observe.
@@ -145,6 +140,7 @@ class EventQueue {
   }
   void append_to_bucket(const Entry& entry) { append_to_bucket(entry.at, entry.what, entry.cause); }
 
+  void push_entry(std::uint64_t at, std::uint64_t what, std::uint64_t cause);
   void add_chunk(Bucket& bucket, int level, std::uint32_t digit);
   void free_chunk(std::uint32_t chunk);
   Bucket detach(int level, std::uint32_t digit);

@@ -71,11 +71,13 @@ class Scheduler {
 
   /// Takes the next event: advances the clock and the event number, folds the event into the fingerprint.
   /// False, and nothing changes, when none is pending.
-  bool next(Event& event) {
+  bool next(Event& taken) {
+    Event event;  // stays in registers
     do {
       if (queue_.empty()) return false;
       event = queue_.take();
     } while ((event.cause & kTimer) != 0 && !fire(event));
+    taken = event;
     now_ = event.at;
     if (looks(event)) return true;
     ++executed_;
@@ -102,7 +104,7 @@ class Scheduler {
   static constexpr std::size_t kSweepAbove = 1024;
 
   // Puts a timer's own payload and cause back into its event. False when it was cancelled.
-  bool fire(Event& event) {
+  [[gnu::always_inline]] bool fire(Event& event) {
     const std::uint32_t slot = event.payload;
     event.payload = timers_.payload(slot);
     event.cause &= ~kTimer;

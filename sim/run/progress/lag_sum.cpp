@@ -185,9 +185,13 @@ class LagUpdate {
       for (const auto& [tp, state] : consumer->subscriptions().partitions())
         update.add({tp, state.position.offset.value(), static_cast<std::int64_t>(state.state)});
     for (const auto& [tp, open] : driver.work.open) update.add({tp, open.end, std::ssize(open.offsets)});
+    // A poll can return hundreds of batches of one partition. They share one input, with the sums of their offsets.
+    GroupLag::Input polled;
     progress_.each_polled(driver, [&](const PolledRecords& range, std::int64_t counted, std::int64_t finished) {
-      update.add({range.partition, finished, counted + range.count});
+      if (range.partition != polled.partition && polled.second > 0) update.add(std::exchange(polled, {}));
+      polled = {range.partition, polled.first + finished, polled.second + counted + range.count};
     });
+    if (polled.second > 0) update.add(polled);
     update.finish();
     member.has_run = false;
     member.from = driver.finish.empty() ? kStart : view_.now();

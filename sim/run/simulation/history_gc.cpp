@@ -81,15 +81,18 @@ core::Broker& running(World& world, BrokerId id) {
 struct Collection {
   ReaderNeeds readers;
   std::set<TopicId> pipeline_outputs;
-  std::set<PayloadId> polled;
   // The rest is computed on first use.
   std::optional<Unanswered> unanswered{};
-  std::optional<std::set<PayloadId>> in_flight{};
+  std::optional<std::set<PayloadId>> in_flight{}, polled{};
   LeastOffsets finished_inputs{};
 
   const std::set<PayloadId>& batches_in_flight(const World& world) {
     if (!in_flight) in_flight = batches_for_consumers(world);
     return *in_flight;
+  }
+  const std::set<PayloadId>& batches_in_progress(const World& world) {
+    if (!polled) polled = polled_batches(world);
+    return *polled;
   }
 };
 
@@ -134,7 +137,7 @@ class Retirement {
       const std::int32_t records = most_records_held(*batch);
       if (records > 0) break;  // that replica has not yet compacted the later batches either
       if (records == 0 || collection.batches_in_flight(world_).contains(batch->payload) ||
-          collection.polled.contains(batch->payload))
+          collection.batches_in_progress(world_).contains(batch->payload))
         remaining.push_back(*batch);
     }
     if (std::ssize(remaining) == batch - emptied.begin()) return;
@@ -267,7 +270,7 @@ void retire_share_state(World& world) {
 void retire_verified(World& world) {
   if (world.plan->names->share_state_topic.known() && world.plan->no_broker_faults) retire_share_state(world);
   if (!world.plan->gc_enabled || world.phase != Phase::traffic) return;
-  Collection collection{ReaderNeeds{world}, pipeline_outputs(world), polled_batches(world)};
+  Collection collection{ReaderNeeds{world}, pipeline_outputs(world)};
   LeastOffsets gone;
   for (const auto& [tp, registration] : View{world}.metadata().partitions) {
     const Catalogue& names = *world.plan->names;
@@ -282,8 +285,9 @@ void retire_verified(World& world) {
       partition.run(collection);
   }
   const auto& producers = world.history.producers();
-  const bool removed = std::any_of(producers.begin(), producers.end(),
-                                   [](const auto& producer) { return !producer.second.removed.empty(); });
+  const bool removed = std::any_of(producers.begin(), producers.end(), [](const auto& producer) {
+    return !producer.second.removed.empty() || !producer.second.polled.empty();
+  });
   for (const auto& [host, producer] : producers)
     for (const auto& [tp, counts] : producer.by_partition)
       if (producer.outside && View{world}.metadata().partition(tp) == nullptr)  // a client has deleted the topic
@@ -295,7 +299,7 @@ void retire_verified(World& world) {
       if (world.history.payload(at->first)->done < world.now() - kLateRetry) break;
       held.insert(at->first);
     }
-  world.history.forget_removed(gone, held, collection.polled);
+  world.history.forget_removed(gone, held, removed ? collection.batches_in_progress(world) : std::set<PayloadId>{});
 }
 
 }  // namespace kafkasim::sim

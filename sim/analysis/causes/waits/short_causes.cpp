@@ -57,13 +57,9 @@ struct Inflow {
 std::map<HostIndex, Inflow> inflows(const WaitFacts& waits, std::int32_t group, Span period) {
   std::map<HostIndex, Inflow> members;
   for (const ReadProgress& progress : waits.progress) {
-    const ProgressPoint *first = nullptr, *last = nullptr;
-    for (const ProgressPoint& point : progress.points) {
-      if (progress.group != group || point.at > period.end) break;
-      if (point.at == period.begin) first = &point;
-      last = &point;
-    }
-    if (first == nullptr) continue;
+    if (progress.group != group) continue;
+    const ProgressPoint *const first = progress.last_until(period.begin), *const last = progress.last_until(period.end);
+    if (first == nullptr || first->at != period.begin || period.end < period.begin) continue;
     for (const std::optional<HostIndex>& owner : {first->owner, last->owner})
       if (owner && first->owner != last->owner) members[*owner].is_steady = false;
     if (!last->owner) continue;
