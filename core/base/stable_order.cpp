@@ -20,4 +20,11 @@ std::vector<std::size_t> sorting_swaps(std::size_t size, const void* context,
   return order;
 }
 
+std::vector<std::size_t> alphabetical_order(const std::vector<std::string_view>& names) {
+  std::vector<std::size_t> order(names.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  stable_order(order, [&names](std::size_t a, std::size_t b) { return names[a] < names[b]; });
+  return order;
+}
+
 }  // namespace kafkasim

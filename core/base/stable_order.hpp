@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -24,5 +25,8 @@ void stable_order(Sequence& elements, const Less& less) {
   for (std::size_t i = 0; i < swaps.size(); ++i)
     if (swaps[i] != i) std::swap(elements[i], elements[swaps[i]]);
 }
+
+/// The indices of the names in alphabetical order. Equal names keep their order. It is fast in any caller.
+std::vector<std::size_t> alphabetical_order(const std::vector<std::string_view>& names);
 
 }  // namespace kafkasim

@@ -1,7 +1,7 @@
 # Turns the recorded facts into findings. Each rule is one file.
 kafkasim_module(causes
   DEPENDS result
-  HOT analyzer.cpp waits/chain_facts.cpp
+  HOT analyzer.cpp waits/chain_facts.cpp waits/latency_samples.cpp
     waits/wait_description.cpp waits/wait_graph.cpp waits/wait_rules.cpp waits/wait_steps.cpp
   SOURCES incidents.cpp lag.cpp latency.cpp throughput.cpp measured_waits.cpp
     analysis.cpp cleanup.cpp consumer_order.cpp control_plane.cpp duplicates.cpp fact_index.cpp fact_messages.cpp

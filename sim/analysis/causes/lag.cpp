@@ -68,18 +68,22 @@ void blame_preload(std::int64_t records, bool lasted, Instant until, Explanation
   explanation.steps.insert(explanation.steps.begin(), FindingStep{StepKind::premise, preload});
 }
 
-using BacklogTotals = std::map<std::uint32_t, std::pair<std::int64_t, Duration>>;  // by sample: records, oldest age
+// For the samples with a backlog: the number of the sample, the records and the oldest age.
+using BacklogTotals = std::vector<std::pair<std::uint32_t, std::pair<std::int64_t, Duration>>>;
 
 BacklogTotals backlog_totals(const WaitFacts& waits, std::int32_t group) {
-  BacklogTotals totals;
+  constexpr std::uint32_t kNoBacklog = ~0U;
+  BacklogTotals totals(waits.samples.size(), {kNoBacklog, {}});
   for (const WaitRoot& root : waits.roots) {
     if (waits.waits[root.wait].kind != WaitKind::consume || waits.waits[root.wait].group != group) continue;
     for (const Backlog& backlog : root.backlog) {
-      auto& [records, age] = totals[backlog.sample];
-      records += backlog.records;
-      if (backlog.records > 0) age = std::max(age, backlog.age);
+      auto& [sample, total] = totals[backlog.sample];
+      sample = backlog.sample;
+      total.first += backlog.records;
+      if (backlog.records > 0 && backlog.age > total.second) total.second = backlog.age;
     }
   }
+  std::erase_if(totals, [](const auto& total) { return total.first == kNoBacklog; });
   return totals;
 }
 

@@ -6,6 +6,7 @@
 #include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/compression.hpp"
+#include "sim/analysis/causes/waits/latency_samples.hpp"
 #include "sim/analysis/causes/waits/wait_steps.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/history/history.hpp"
@@ -15,60 +16,10 @@
 namespace kafkasim::sim {
 namespace {
 
-// The records that a statistic of the latency stands for, and the waits in which the samples saw them.
-class DelayedRecords {
+// Explains a statistic of the latency by the samples of its records.
+class DelayedRecords : public LatencySamples {
  public:
-  // `during` is the time in which the roots show the waits of the client.
-  DelayedRecords(const Analyzer& analyzer, const LatencyHistogram& histogram, Finding::Scope scope, Duration latency,
-                 Span during)
-      : analyzer_{analyzer},
-        shortest_{latency / 10 * (scope == Finding::Scope::median ? 7 : 8)},
-        longest_{scope == Finding::Scope::median    ? latency / 10 * 14
-                 : scope == Finding::Scope::maximum ? latency
-                                                    : histogram.max()},
-        slowest_{scope == Finding::Scope::maximum ? latency : histogram.max()},
-        latency_{latency},
-        during_{during} {
-    // A sample cannot tell how long its record will wait. It shows a slow record only if that is older than most are.
-    const Duration median = histogram.percentile(50, 100);
-    if (latency > median + median / 2) youngest_ = median + median / 8;
-  }
-
-  // `records` is the number of all records that took the way of this root.
-  void add(const WaitRoot& root, std::int64_t records) {
-    const std::vector<Stamp>& samples = analyzer_.facts.waits.samples;
-    const auto sent_at = [&](const Backlog& entry) { return samples[entry.sample].at - entry.age; };
-    const auto share = static_cast<double>(records);
-    for (std::size_t i = 0; i < root.backlog.size() && samples[root.backlog[i].sample].at <= during_.end; ++i) {
-      const Backlog& entry = root.backlog[i];
-      // A record that is older than the slowest one never arrived.
-      if (!entry.has_record || entry.age > slowest_ || samples[entry.sample].at < during_.begin) continue;
-      const Instant at = samples[entry.sample].at;
-      // The first sample after an idle time does not stand for that time.
-      Duration distance = at - (entry.sample == 0 ? kStart : samples[entry.sample - 1].at);
-      if (entry.sample + 1 < samples.size()) distance = std::min(distance, 3 * (samples[entry.sample + 1].at - at));
-      if (entry.age >= youngest_ && entry.age <= 2 * latency_) {
-        brief_.push_back({{&root, entry.sample, distance}, share});
-        oldest_ = std::max(oldest_, entry.age);
-      }
-      const bool followed = i + 1 < root.backlog.size() && root.backlog[i + 1].sample == entry.sample + 1;
-      const Instant next = followed && root.backlog[i + 1].has_record ? sent_at(root.backlog[i + 1]) : at;
-      if (next <= sent_at(entry)) continue;
-      // The wait of the oldest record ends here, and so do those of the records that were sent before `next`.
-      const bool sampled =
-          entry.sample >= kFewestSamples && samples[entry.sample - kFewestSamples].at >= sent_at(entry);
-      if (!sampled && entry.age >= shortest_ / 2 && entry.age <= longest_)
-        unsampled_ += share * static_cast<double>(distance.count());
-      const Duration traffic = std::min(longest_, entry.age) - std::max(shortest_, at - next);
-      if (!sampled || traffic <= Duration{}) continue;
-      // Records that joined a long wait near its end have only that part of it.
-      const Instant from = entry.age > 2 * longest_ ? at - latency_ : sent_at(entry);
-      if (from > analyzer_.facts.traffic_end.at) continue;  // no record was sent that late
-      waits_.push_back({{&root, from, at},
-                        share * static_cast<double>(traffic.count()),
-                        from == sent_at(entry) ? from : from - 1ns});
-    }
-  }
+  using LatencySamples::LatencySamples;
 
   // Keeps only the wait of this record. The samples follow the oldest record of a partition, which can be a redelivery.
   void follow(const TimedRecords& record, std::int32_t group) {
@@ -113,8 +64,6 @@ class DelayedRecords {
   }
 
  private:
-  static constexpr std::uint32_t kFewestSamples = 3;  // before the last one of a wait
-
   // The last of the longest waits. Records that are lost or expire after as long a wait do so before the others arrive.
   WeightedWait slowest_wait() const {
     const auto length = [](const WeightedWait& wait) { return wait.window.to - wait.window.from; };
@@ -171,30 +120,13 @@ class DelayedRecords {
   }
 
   void explain_together(Finding& finding) const {
-    double most = 1;
-    for (const auto& [slice, share] : brief_) most = std::max(most, share);
-    std::vector<WaitSlice> slices;
-    for (const auto& [slice, share] : brief_) {
-      const Instant at = analyzer_.facts.waits.samples[slice.sample].at;
-      finding.from = slices.empty() ? at : std::min(finding.from, at);
-      finding.to = std::max(finding.to, at);
-      slices.push_back({slice.root, slice.sample, slice.time / 1000 * static_cast<std::int64_t>(1000 * share / most)});
-    }
+    const std::vector<WaitSlice> slices = brief_slices(finding);
     // Much younger records do not explain this latency.
     if (oldest_ >= latency_ / 4) finding.explanation = explain_brief_waits(analyzer_, slices);
     // A batch lingers only once, so linger.ms cannot explain a much longer wait.
     for (const FindingStep& step : finding.explanation.steps)
       if (step.state == WaitKind::linger && 3 * step.duration < latency_) return void(finding.explanation = {});
   }
-
-  const Analyzer& analyzer_;
-  Duration shortest_, longest_;  // the latencies that count as that of the statistic
-  Duration slowest_, latency_;
-  Duration youngest_{}, oldest_{};  // the ages in brief_
-  Span during_;
-  std::vector<WeightedWait> waits_;  // those with enough samples
-  double unsampled_ = 0;             // the weight of the others
-  std::vector<std::pair<WaitSlice, double>> brief_;
 };
 
 // The records of a client that have a latency in the partition of a root.

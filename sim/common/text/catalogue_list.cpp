@@ -1,14 +1,14 @@
 // Joins the parts of the catalogue. This runs once, so it is not optimized.
-#include <map>
-
 #include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 #include "sim/common/text/catalogue.hpp"
 
 namespace kafkasim::sim {
 
 const std::vector<Template>& templates() {
   static const std::vector<Template> kSorted = [] {
-    std::map<std::string_view, const Template*> by_id;
+    std::vector<const Template*> all;
+    std::vector<std::string_view> ids;
     for (const auto part :
          {fact_templates,    finding_templates, rule_templates,     load_templates,      story_templates,
           warning_templates, why_templates,     quota_templates,    diagram_templates,   summary_templates,
@@ -16,11 +16,15 @@ const std::vector<Template>& templates() {
           outside_templates, control_templates, security_templates, operation_templates, test_templates,
           picture_templates, cause_templates, short_templates})
       for (const Template& entry : part()) {
-        const bool fresh = by_id.emplace(entry.id, &entry).second;
-        INVARIANT(fresh, "a message id has one template");
+        all.push_back(&entry);
+        ids.push_back(entry.id);
       }
     std::vector<Template> sorted;
-    for (const auto& [id, entry] : by_id) sorted.push_back(*entry);
+    sorted.reserve(all.size());
+    for (const std::size_t index : alphabetical_order(ids)) {
+      INVARIANT(sorted.empty() || sorted.back().id != ids[index], "a message id has one template");
+      sorted.push_back(*all[index]);
+    }
     return sorted;
   }();
   return kSorted;

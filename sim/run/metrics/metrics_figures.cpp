@@ -41,13 +41,15 @@ Value figure_metric(const Asked& asked) {
 
 // The signature has the clients for which no metric of the same name gives the figure. There may be none.
 std::optional<std::string> signature_of(const FigureRow& figure) {
+  std::vector<const Name*> namesakes;
+  for (const MetricTable& table : metric_tables())
+    for (const Name& metric : table.rows)
+      if (metric.name.size() == figure.name.size() && metric.name == figure.name) namesakes.push_back(&metric);
   std::optional<std::string> signature;
   for (const auto& [role, kind, wider] : kClientArguments) {
     bool is_needed = figure.has_role(role);
-    for (const MetricTable& table : metric_tables())
-      for (const Name& metric : table.rows)
-        if (is_needed && metric.name == figure.name)
-          is_needed = !takes_only(metric.signature, kind) && !takes_only(metric.signature, wider);
+    for (const Name* metric : namesakes)
+      is_needed = is_needed && !takes_only(metric->signature, kind) && !takes_only(metric->signature, wider);
     if (role == ClientRole::share_group && figure.has_role(ClientRole::group)) is_needed = false;  // "G" accepts it
     if (is_needed) signature = (signature ? *signature + " | " : "") + std::string{kind};
   }

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/java_double.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -114,18 +115,32 @@ std::string_view section_name(Section section) {
   return kNames[static_cast<std::size_t>(section)];
 }
 
+namespace {
+
+std::vector<const KafkaSetting*> by_name(const std::vector<const KafkaSetting*>& rows) {
+  std::vector<std::string_view> names;
+  for (const KafkaSetting* row : rows) names.push_back(row->name);
+  std::vector<const KafkaSetting*> sorted;
+  for (const std::size_t index : alphabetical_order(names)) sorted.push_back(rows[index]);
+  return sorted;
+}
+
+}  // namespace
+
 std::span<const KafkaSetting> kafka_settings() {
   static const std::vector<KafkaSetting> kAll = [] {
-    std::map<std::tuple<Section, bool, std::string_view>, const KafkaSetting*> sorted;
+    std::vector<const KafkaSetting*> rows;
     for (const std::span<const KafkaSetting> table :
          {modelled_broker_settings(), modelled_topic_settings(), modelled_client_settings(), unmodelled_settings()})
-      for (const KafkaSetting& row : table) {
-        const bool is_new = sorted.emplace(std::tuple{row.section, row.is_removed(), row.name}, &row).second;
-        INVARIANT(is_new, "a setting has one row");
-      }
+      for (const KafkaSetting& row : table) rows.push_back(&row);
+    std::map<int, std::vector<KafkaSetting>> lists;  // for each section: its settings, and then the removed ones
+    for (const KafkaSetting* row : by_name(rows)) {
+      std::vector<KafkaSetting>& list = lists[2 * static_cast<int>(row->section) + (row->is_removed() ? 1 : 0)];
+      INVARIANT(list.empty() || list.back().name != row->name, "a setting has one row");
+      list.push_back(*row);
+    }
     std::vector<KafkaSetting> all;
-    all.reserve(sorted.size());
-    for (const auto& [order, row] : sorted) all.push_back(*row);
+    for (const auto& [order, list] : lists) all.insert(all.end(), list.begin(), list.end());
     return all;
   }();
   return kAll;
@@ -133,15 +148,16 @@ std::span<const KafkaSetting> kafka_settings() {
 
 const KafkaSetting* find_setting(Section section, std::string_view name) {
   static const auto kByName = [] {
-    std::map<std::pair<Section, std::string_view>, const KafkaSetting*> by_name;
-    for (const KafkaSetting& setting : kafka_settings())
-      by_name.emplace(std::pair(setting.section, setting.name), &setting);
-    for (const KafkaSetting& setting : librdkafka_settings())
-      by_name.emplace(std::pair(setting.section, setting.name), &setting);
-    return by_name;
+    std::vector<const KafkaSetting*> rows;
+    for (const std::span<const KafkaSetting> table : {kafka_settings(), librdkafka_settings()})
+      for (const KafkaSetting& row : table) rows.push_back(&row);
+    return by_name(rows);
   }();
-  const auto found = kByName.find(std::pair(section, name));
-  return found == kByName.end() ? nullptr : found->second;
+  auto row = std::partition_point(kByName.begin(), kByName.end(),
+                                  [name](const KafkaSetting* earlier) { return earlier->name < name; });
+  for (; row != kByName.end() && (*row)->name == name; ++row)
+    if ((*row)->section == section) return *row;
+  return nullptr;
 }
 
 const KafkaSetting* find_visible_setting(Release release, Section section, std::string_view name) {

@@ -1,5 +1,6 @@
 // Chooses the short causes of a wait. The samples only measure how much of the wait each listed cause covers.
 #include <algorithm>
+#include <deque>
 #include <map>
 
 #include "core/base/stable_order.hpp"
@@ -243,17 +244,18 @@ class CauseShares {
     const Wait& root = analyzer_.wait(sample.root);
     const Instant at = analyzer_.facts.waits.samples[sample.sample].at - 1ns;
     total_ += sample.time;
+    const std::size_t phase = analyzer_.phase_at(at);
     std::vector<const Classified*> present;
     for (WaitChain& chain : analyzer_.graph.chains(sample.root, sample.sample)) {
-      const auto [known, is_new] = known_.try_emplace({std::move(chain), analyzer_.phase_at(at)});
-      if (is_new) {
-        const ChainFacts facts{analyzer_, known->first.first, at, std::max(at, finding_.to)};
-        known->second = {listed_cause(facts), facts.fault};
+      const KnownChains::Entry known = known_.add(std::move(chain), phase);
+      if (known.is_new) {
+        known.number = classified_.size();
+        const ChainFacts facts{analyzer_, known.chain, at, std::max(at, finding_.to)};
+        Kind& kind = classified_.emplace_back(Classified{listed_cause(facts), facts.fault}).cause.kind;
         // A partition pauses until its new owner polls, however fast that member is.
-        if (Kind& kind = known->second.cause.kind; kind == Kind::busy_member && finding_.kind == SymptomKind::pause)
-          kind = Kind::rebalance;
+        if (kind == Kind::busy_member && finding_.kind == SymptomKind::pause) kind = Kind::rebalance;
       }
-      present.push_back(&known->second);
+      present.push_back(&classified_[known.number]);
     }
     // A side effect, such as a request to the former leader, does not stand for a partition that is unavailable.
     const Classified unavailable{unavailable_partition(analyzer_, root, at)};
@@ -390,7 +392,8 @@ class CauseShares {
   const Analyzer& analyzer_;
   const Finding& finding_;
   const std::vector<WaitSample> samples_ = with_later_records(analyzer_, finding_);
-  std::map<std::pair<WaitChain, std::size_t>, Classified> known_;  // by chain and phase
+  KnownChains known_;  // with indices into classified_
+  std::deque<Classified> classified_;
   std::vector<Share> shares_, parts_;
   Duration total_{};
   std::optional<bool> has_heartbeat_;

@@ -157,11 +157,11 @@ class WaitDescription {
     const Instant at = time_of(index) - 1ns;
     for (WaitChain& chain : analyzer_.graph.chains(from.root->wait, from.sample)) {
       if (one_wait_ && total_ >= 1s && is_usual_latency(analyzer_.wait(chain.back()))) chain.pop_back();
-      const auto [known, added] = known_.try_emplace({std::move(chain), analyzer_.phase_at(at)});
-      if (added) known->second = add_chain(explain_chain(analyzer_, known->first.first, at, end_));
-      if (std::count(present.begin(), present.end(), known->second) == 0) present.push_back(known->second);
-      for (const std::size_t clause : chains_[known->second].clauses) {
-        clauses_[clause].chain = &known->first.first;
+      const KnownChains::Entry known = known_.add(std::move(chain), analyzer_.phase_at(at));
+      if (known.is_new) known.number = add_chain(explain_chain(analyzer_, known.chain, at, end_));
+      if (std::count(present.begin(), present.end(), known.number) == 0) present.push_back(known.number);
+      for (const std::size_t clause : chains_[known.number].clauses) {
+        clauses_[clause].chain = &known.chain;
         if (std::vector<std::size_t>& slices = clauses_[clause].slices; slices.empty() || slices.back() != index)
           slices.push_back(index);
       }
@@ -443,7 +443,7 @@ class WaitDescription {
 
   const Analyzer& analyzer_;
   bool one_wait_;
-  std::map<std::pair<WaitChain, std::size_t>, std::size_t> known_;  // in chains_, by chain and phase
+  KnownChains known_;  // with indices into chains_
   std::vector<Chain> chains_;
   std::vector<Clause> clauses_;
   IdMap<std::uint32_t, std::vector<std::size_t>> chains_by_hash_, clauses_by_hash_;

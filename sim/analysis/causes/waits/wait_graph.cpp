@@ -37,6 +37,11 @@ void extend_chain(const SampleGraph& graph, WaitChain& chain, std::vector<WaitCh
 
 }  // namespace
 
+KnownChains::Entry KnownChains::add(WaitChain&& chain, std::size_t phase) {
+  const auto [known, is_new] = numbers_.try_emplace({std::move(chain), phase});
+  return {known->first.first, known->second, is_new};
+}
+
 struct WaitGraph::Graph : TimedGraph {
   using TimedGraph::TimedGraph;
 };

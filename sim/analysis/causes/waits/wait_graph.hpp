@@ -1,7 +1,9 @@
 // Walks the recorded wait-for graph.
 #pragma once
 
+#include <map>
 #include <memory>
+#include <utility>
 #include <vector>
 
 #include "sim/record/facts/waits.hpp"
@@ -10,6 +12,20 @@ namespace kafkasim::sim {
 
 /// A path from a root to a vertex that waits for nothing else.
 using WaitChain = std::vector<WaitId>;
+
+/// Remembers a number for each chain in each phase of a run, so that its user inspects the chain only once.
+class KnownChains {
+ public:
+  struct Entry {
+    const WaitChain& chain;  // valid as long as this object
+    std::size_t& number;
+    bool is_new;
+  };
+  Entry add(WaitChain&& chain, std::size_t phase);
+
+ private:
+  std::map<std::pair<WaitChain, std::size_t>, std::size_t> numbers_;
+};
 
 class WaitGraph {
  public:
