@@ -15,7 +15,7 @@ endif()
 
 kafkasim_unit(hot_core HOT ${core_header} MODULES ${core})
 kafkasim_unit(hot_run HOT PCH world MODULES ${run})
-kafkasim_unit(hot_record HOT PCH world MODULES util text literals yaml ${record} causes wire runner whatif search)
+kafkasim_unit(hot_record HOT PCH world MODULES util text literals yaml ${record} causes wire whatif search)
 kafkasim_unit(run PCH world MODULES ${run} ${record} wire gateway security server)
 kafkasim_unit(commands PCH world
   MODULES claims causes problems story terminal files page page_data plot runner whatif why exercise search state

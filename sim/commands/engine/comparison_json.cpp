@@ -7,6 +7,7 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/terminal/table_layout.hpp"
 #include "sim/present/terminal/table_lines.hpp"
+#include "sim/record/replay/json_helpers.hpp"
 #include "sim/run/figures/figure_comparison.hpp"
 
 namespace kafkasim::sim {
@@ -77,15 +78,16 @@ void write_changes(JsonWriter& json, const FigureComparison& comparison) {
 
 }  // namespace
 
-std::string comparison_json(ComparedRun before, ComparedRun after) {
+std::string traffic_seconds(const Result& result) { return page::time_json(kStart + result.traffic).text; }
+
+std::string comparison_json(Result before, Result after) {
   std::vector<Result> runs;
-  runs.push_back(std::move(before.result));
-  runs.push_back(std::move(after.result));
+  runs.push_back(std::move(before));
+  runs.push_back(std::move(after));
   JsonWriter json{JsonWriter::Style::one_line};
   json.begin_object();
   json.key("traffic").begin_array();
-  json.raw(before.traffic_seconds);
-  json.raw(after.traffic_seconds);
+  for (const Result& run : runs) json.raw(traffic_seconds(run));
   json.end_array();
   const std::vector<FigureValue> earlier = figure_values(runs.front()), later = figure_values(runs.back());
   const FigureComparison comparison = compare_figures(earlier, later);

@@ -177,10 +177,12 @@ class RequestedScenario {
   LoadedFiles loaded_;
 };
 
-// `page` receives the data of the report, unless it is null.
-Result run_with_progress(const ScenarioPtr& scenario, std::string* page, EngineProgress progress) {
+// `page` receives the data of the report, unless it is null. A run that only serves a comparison explains nothing.
+Result run_with_progress(const ScenarioPtr& scenario, std::string* page, EngineProgress progress,
+                         bool explains = true) {
   RunWatch watch;
   watch.page = page;
+  watch.story = explains;
   watch.causes = page_causes;
   watch.go_on = [progress](std::uint64_t, Instant now) {
     progress(now);
@@ -196,14 +198,9 @@ void add_comparison(RequestedScenario before, const std::vector<Result>& results
   while (index < page.runs.size() && results[index].variant != before.variants().front()->variant) ++index;
   if (results.size() == 1) index = 0;
   if (index == page.runs.size()) return;
-  const auto traffic_of = [](const std::string& data) {
-    return std::string{JsonValue::parse(data)["timeline_end"].text()};
-  };
-  const std::string traffic = traffic_of(page.runs[index].data);
-  before.set_duration(traffic, results[index].total["sent"]);
-  std::string data;
-  Result earlier = run_with_progress(before.variants().front(), &data, progress);
-  page.runs[index].comparison = comparison_json({std::move(earlier), traffic_of(data)}, {results[index], traffic});
+  before.set_duration(traffic_seconds(results[index]), results[index].total["sent"]);
+  page.runs[index].comparison =
+      comparison_json(run_with_progress(before.variants().front(), nullptr, progress, false), results[index]);
 }
 
 EngineResponse handle_run(const JsonValue& request, EngineProgress progress) {
@@ -257,11 +254,11 @@ EngineResponse handle_challenge(const JsonValue& request, EngineProgress progres
   PageContents page;
   page.runs.push_back({variant->variant, ""});
   Result result = run_with_progress(with_challenge_goal(*variant), &page.runs.front().data, progress);
-  Result harm = variant == first ? result : run_with_progress(with_challenge_goal(*first), nullptr, progress);
+  Result harm = variant == first ? result : run_with_progress(with_challenge_goal(*first), nullptr, progress, false);
   EngineResponse response{exit_code::holds, challenge_json(*variant, harm, result)};
   harm.shown.clear();
   result.shown.clear();
-  page.runs.front().comparison = comparison_json({std::move(harm), "0"}, {std::move(result), "0"});
+  page.runs.front().comparison = comparison_json(std::move(harm), std::move(result));
   response.page = page_document(page);
   return response;
 }

@@ -2,5 +2,4 @@
 # share this module.
 kafkasim_module(runner
   DEPENDS reader rewrites claims problems story files openmetrics page_data trace terminal
-  HOT recorded_run.cpp
-  SOURCES load.cpp scenario_tree.cpp)
+  SOURCES load.cpp recorded_run.cpp scenario_tree.cpp)

@@ -26,6 +26,23 @@ std::string with_raw_bytes(std::string_view text) {
   return bytes;
 }
 
+// The comma or the brace after the member that begins at `at`, or `end`.
+const char* end_of_member(const char* at, const char* end) {
+  bool in_string = false;
+  for (int depth = 0; at < end; ++at) {
+    if (in_string && *at == '\\' && at + 1 < end) {
+      ++at;
+    } else if (in_string || *at == '"') {
+      in_string = in_string != (*at == '"');
+    } else if (depth == 0 && (*at == ',' || *at == '}')) {
+      break;
+    } else {
+      depth += *at == '{' || *at == '[' ? 1 : *at == '}' || *at == ']' ? -1 : 0;
+    }
+  }
+  return at;
+}
+
 }  // namespace
 
 JsonValue JsonValue::parse(std::string_view text) {
@@ -35,6 +52,17 @@ JsonValue JsonValue::parse(std::string_view text) {
       nlohmann::ordered_json::parse(begin, begin + text.size(), nullptr, false));
   if (!document->is_discarded()) value.node_ = std::move(document);
   return value;
+}
+
+JsonValue JsonValue::parse_with_only(std::string_view text, const std::string& key) {
+  const std::string start = json_string(key) + ":";
+  const char* const end = text.data() + text.size();
+  for (const char* before = text.data(); before < end;) {
+    const std::string_view member{before + 1, end_of_member(before + 1, end)};
+    if (member.starts_with(start)) return parse("{" + std::string{member} + "}");
+    before = member.data() + member.size();
+  }
+  return parse(text);
 }
 
 bool JsonValue::is_object() const { return json_at(node_).is_object(); }

@@ -17,6 +17,8 @@ class JsonValue {
   JsonValue() = default;
   /// The result is absent if `text` is not valid JSON.
   static JsonValue parse(std::string_view text);
+  /// Parses only one member of a large object without white space. The result has all members if it lacks that one.
+  static JsonValue parse_with_only(std::string_view text, const std::string& key);
 
   explicit operator bool() const { return node_ != nullptr; }
   bool is_object() const;

@@ -29,7 +29,8 @@ void write_figure_changes(JsonWriter& json, const FigureComparison& comparison) 
 }  // namespace
 
 PageFigures::PageFigures(const std::vector<PageRun>& runs, std::size_t count) {
-  for (std::size_t i = 0; i < count; ++i) values_.push_back(stored_figures(JsonValue::parse(runs[i].data)));
+  for (std::size_t i = 0; i < count; ++i)
+    values_.push_back(stored_figures(JsonValue::parse_with_only(runs[i].data, "measurements")));
   lines_ = figure_lines(values_, kMaxClientLines);
 }
 

@@ -68,7 +68,7 @@ class PartitionDrawing {
 
   void add_replica(const PartitionPicture::Replica& replica) {
     BoxRow row{"broker " + std::to_string(replica.broker) + (replica.state.empty() ? "" : " (" + replica.state + ")")};
-    for (const RecordBox& box : replica.records) {
+    for (const RecordBox& box : *replica.records) {
       row.cells[box.offset] = box_text(box);
       if (knows("offset")) rows_.front().cells[box.offset] = " " + std::to_string(box.offset);
     }

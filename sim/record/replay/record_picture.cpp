@@ -109,7 +109,7 @@ RecordBox last_box_at(const std::vector<RecordPicture>& pictures, const std::str
     for (const PartitionPicture& drawn : picture.partitions)
       for (const PartitionPicture::Replica& replica : drawn.replicas) {
         if (drawn.name != partition || replica.broker != drawn.leader) continue;
-        for (const RecordBox& box : replica.records)
+        for (const RecordBox& box : *replica.records)
           if (box.offset == offset) last = box;
       }
   last.mark.clear();
@@ -133,7 +133,7 @@ void RecordPictures::executing(const World& world, std::uint64_t, const Event& e
 void RecordPictures::noted(const World& world, HostIndex who, const Note& note) {
   if (too_large_) return;
   const auto& closed = get<BatchClosed>(note);
-  batches_.emplace_back(closed.payload, View{world}.host(who).generation);
+  batches_.push_back({closed.payload, View{world}.host(who).generation});
   const auto is_long = [](const RecordRun& run) { return run.count > kMaxRecords; };
   if (std::ssize(batches_) > 2 * kMaxRecords || std::any_of(closed.runs.begin(), closed.runs.end(), is_long)) give_up();
 }
@@ -231,35 +231,61 @@ void RecordPictures::add_groups(const View& view, TopicPartition tp, PartitionPi
   }
 }
 
+const SharedBoxes& RecordPictures::boxes_in(const View& view, TopicPartition tp, BrokerId broker) {
+  const core::Log* log = view.log(tp, broker);
+  std::vector<std::int64_t> content;
+  bool has_marks = false;  // a transaction changes the marks without a change of this log
+  if (log != nullptr) {
+    content.reserve(1 + 3 * log->batches().size());
+    content.push_back(log->log_start().value());
+    for (const Batch& batch : log->batches()) {
+      content.push_back(batch.base_offset.value() << 32 | batch.record_count);
+      content.push_back(batch.payload.client);
+      content.push_back(static_cast<std::int64_t>(batch.payload.serial));
+      has_marks = has_marks || batch.transactional;
+    }
+  }
+  DrawnLog& drawn = drawn_[tp].logs[broker];
+  if (drawn.boxes != nullptr && !has_marks && content == drawn.content) return drawn.boxes;
+  drawn.content = std::move(content);
+  std::vector<RecordBox> boxes = log == nullptr ? std::vector<RecordBox>{} : boxes_of(view, tp, *log);
+  if (drawn.boxes == nullptr || boxes != *drawn.boxes)
+    drawn.boxes = std::make_shared<const std::vector<RecordBox>>(std::move(boxes));
+  return drawn.boxes;
+}
+
 void RecordPictures::add_outside(const View& view, TopicPartition tp, PartitionPicture& picture) {
   const core::Partition* leader = view.leader_replica(tp);
-  std::set<std::string> stored;
+  DrawnPartition& drawn = drawn_[tp];
+  std::set<std::string>& stored = drawn.stored;
+  SharedBoxes at_leader;
   for (const PartitionPicture::Replica& replica : picture.replicas)
-    for (const RecordBox& box : replica.records)
-      if (replica.broker == picture.leader) {
-        stored.insert(box.id);
-        last_offsets_[box.id] = box.offset;
-      }
+    if (replica.broker == picture.leader) at_leader = replica.records;
+  if (std::exchange(drawn.at_leader, at_leader) != at_leader) {
+    stored.clear();
+    for (std::size_t i = 0; at_leader != nullptr && i < at_leader->size(); ++i) {
+      const RecordBox& box = (*at_leader)[i];
+      stored.insert(box.id);
+      last_offsets_[box.id] = box.offset;
+    }
+  }
   const auto is_missing = [&](const std::string& id) {
     if (leader == nullptr || stored.contains(id)) return false;
     const auto seen = last_offsets_.find(id);
     return seen == last_offsets_.end() || (seen->second >= leader->log().log_start().value() &&
                                            !view.history().partition(tp).compacted.contains(seen->second));
   };
-  for (const auto& [id, generation] : batches_) {
+  for (auto& [id, generation, boxes] : batches_) {
     const Payload* payload = view.history().payload(id);
     if (payload == nullptr || payload->partition != tp) continue;
     const HostIndex producer = *view.history().producer_of(id);
     const bool pending = payload->state == Payload::State::pending, acked = payload->state == Payload::State::acked;
     if (pending && (!view.host(producer).up() || view.host(producer).generation != generation)) continue;
-    for (std::int32_t i = 0; i < payload->records; ++i)
-      if (RecordBox box = produced_box(view, producer, History::record(*payload, i).first);
-          !acked || is_missing(box.id))
-        picture.outside.push_back({view.history().host_name(producer),
-                                   pending ? "sending"
-                                   : acked ? "missing"
-                                           : "failed",
-                                   std::move(box)});
+    for (auto i = static_cast<std::int32_t>(boxes.size()); i < payload->records; ++i)
+      boxes.push_back(produced_box(view, producer, History::record(*payload, i).first));
+    const char* const state = pending ? "sending" : acked ? "missing" : "failed";
+    for (const RecordBox& box : boxes)
+      if (!acked || is_missing(box.id)) picture.outside.push_back({view.history().host_name(producer), state, box});
   }
 }
 
@@ -274,13 +300,12 @@ PartitionPicture RecordPictures::partition(const View& view, TopicPartition tp) 
     picture.high_watermark = leader->high_watermark().value();
   for (const BrokerId id : registration.replicas) {
     const Host* host = view.broker_host(id);
-    const core::Log* log = view.log(tp, id);
     picture.replicas.push_back({id.value(),
                                 host == nullptr || !host->up() ? "down"
                                 : host->frozen                 ? "frozen"
                                                                : "",
-                                log == nullptr ? std::vector<RecordBox>{} : boxes_of(view, tp, *log)});
-    has_records_ = has_records_ || !picture.replicas.back().records.empty();
+                                boxes_in(view, tp, id)});
+    has_records_ = has_records_ || !picture.replicas.back().records->empty();
   }
   add_groups(view, tp, picture);
   add_outside(view, tp, picture);
@@ -325,7 +350,7 @@ void write_pictures(JsonWriter& json, const std::vector<RecordPicture>& pictures
     json.key("replicas").list(partition.replicas, [&](const PartitionPicture::Replica& replica) {
       json.begin_object();
       json.fields({{"broker", replica.broker}, {"state", replica.state}});
-      json.key("boxes").list(replica.records, [&](const RecordBox& box) { json.integer(index_of(box)); });
+      json.key("boxes").list(*replica.records, [&](const RecordBox& box) { json.integer(index_of(box)); });
       json.end_object();
     });
     json.key("groups").list(partition.groups, [&](const PartitionPicture::Group& group) {

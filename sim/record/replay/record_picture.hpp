@@ -3,9 +3,12 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/effects.hpp"
 #include "sim/run/world/observer.hpp"
 
@@ -23,11 +26,14 @@ struct RecordBox {
   friend bool operator==(const RecordBox&, const RecordBox&) = default;
 };
 
+/// Pictures share the boxes of a log until it changes, so equal pointers mean equal boxes. It is never null.
+using SharedBoxes = std::shared_ptr<const std::vector<RecordBox>>;
+
 struct PartitionPicture {
   struct Replica {
     std::int32_t broker = 0;
     std::string state;  // "", "down" or "frozen"
-    std::vector<RecordBox> records;
+    SharedBoxes records;
     friend bool operator==(const Replica&, const Replica&) = default;
   };
   struct Received {
@@ -90,6 +96,22 @@ class RecordPictures : public EventObserver {
   bool has_given_up() const { return too_large_; }
 
  private:
+  struct DrawnLog {
+    std::vector<std::int64_t> content;  // numbers that determine the boxes
+    SharedBoxes boxes;
+  };
+  struct DrawnPartition {
+    IdMap<BrokerId, DrawnLog> logs;
+    SharedBoxes at_leader;
+    std::set<std::string> stored;  // the ids in `at_leader`
+  };
+  struct ClosedBatch {
+    PayloadId payload;
+    std::uint16_t generation = 0;  // of the producer's process
+    std::vector<RecordBox> boxes{};
+  };
+
+  const SharedBoxes& boxes_in(const View& view, TopicPartition tp, BrokerId broker);
   void capture(const View& view);
   void give_up();
   void receive(const View& view, const std::string& group, const PolledRecords& range);
@@ -101,7 +123,8 @@ class RecordPictures : public EventObserver {
   bool too_large_ = false, has_records_ = false, is_finished_ = false;
   std::int64_t captures_ = 0;
   Instant last_event_ = kStart;
-  std::vector<std::pair<PayloadId, std::uint16_t>> batches_;  // with the generation of the producer's process
+  std::vector<ClosedBatch> batches_;
+  IdMap<TopicPartition, DrawnPartition> drawn_;
   std::map<std::string, std::int64_t> last_offsets_;          // in a leader's log, by record
   std::map<std::pair<std::string, TopicPartition>, std::vector<PartitionPicture::Received>> received_;  // by group
   std::map<std::string, std::int64_t> latest_;  // the highest received number, by group, source and key

@@ -521,6 +521,7 @@ Result measure_run(const Simulation& simulation, const Verdict& verdict, LagMete
   result.cut_off = scenario.settle == Duration{};
   result.events = simulation.events();
   result.simulated = simulation.now() - kStart;
+  result.traffic = std::min(simulation.now(), simulation.world().timeline.traffic_end) - kStart;
   result.skipped = simulation.world().skipped;
   add_alert_figures(view, result);
   return result;

@@ -338,6 +338,7 @@ struct Result {
   bool cut_off = false;  // it ended with the traffic: what is pending is no trouble; not in the document
   std::uint64_t events = 0;
   Duration simulated{};
+  Duration traffic{};  // the part of `simulated` before the settle phase; not in the document
   Duration skipped{};  // the part of `simulated` that was idle and skipped
   std::vector<StoryLine> story;
   std::vector<ClusterReaction> reactions;  // known with the story, and in a run that writes a folder

@@ -82,9 +82,9 @@ ScenarioPtr load_served(RunOptions& run, const Terminal& terminal, std::vector<s
 }
 
 // The directory of `--out`. Its earlier content stays until the new run has an input.
-class Recording {
+class ServedRecording {
  public:
-  Recording(const RunOptions& run, const std::vector<std::string>& texts)
+  ServedRecording(const RunOptions& run, const std::vector<std::string>& texts)
       : journal_{fs::path{run.out} / kJournalFile}, directory_{run.out} {
     std::error_code error;
     const std::string start = read_first_bytes(journal_, wire::kJournalMagic.size());
@@ -230,7 +230,7 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
   for (const std::string& file : {security.users, security.certificate, security.key, security.truststore})
     if (!file.empty()) note_input(file);
   require_replaceable(processes.witness, FileAuthor::unknown, "--witness");  // the application writes to it
-  std::optional<Recording> recording;
+  std::optional<ServedRecording> recording;
   if (!run.out.empty()) recording.emplace(run, texts);
   const auto tell = [&](const char* id) {
     terminal.err << "kafkasim: " << printable_line(say(id, {{"file", recording->journal().string()}})) << "\n";

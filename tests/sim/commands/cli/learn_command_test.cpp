@@ -256,7 +256,7 @@ TEST_CASE("the last picture of each step agrees with the metrics of its run", "[
       for (const PartitionPicture& partition : pictures.back().partitions) {
         for (const auto& outside : partition.outside) missing += outside.state == "missing" ? 1 : 0;
         for (const auto& replica : partition.replicas)
-          for (const RecordBox& box : replica.records)
+          for (const RecordBox& box : *replica.records)
             duplicates += replica.broker == partition.leader && box.mark == "duplicate" ? 1 : 0;
         for (const auto& group : partition.groups)
           for (const auto& record : group.received) received[group.name] += record.count;
