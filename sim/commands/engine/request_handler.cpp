@@ -198,7 +198,8 @@ void add_comparison(RequestedScenario before, const std::vector<Result>& results
   while (index < page.runs.size() && results[index].variant != before.variants().front()->variant) ++index;
   if (results.size() == 1) index = 0;
   if (index == page.runs.size()) return;
-  before.set_duration(traffic_seconds(results[index]), results[index].total["sent"]);
+  if (before.variants().front()->duration != results[index].traffic)
+    before.set_duration(traffic_seconds(results[index]), results[index].total["sent"]);
   page.runs[index].comparison =
       comparison_json(run_with_progress(before.variants().front(), nullptr, progress, false), results[index]);
 }

@@ -81,6 +81,7 @@ const chartSection = new Section("charts-section", () => {
   eventList.scrollToCurrent();
 });
 const drawingSection = new Section("drawings-section", () => showDrawings(byId("drawings"), runs));
+const recordSection = new Section("records-section", () => showTime(screen.t));
 const textSection = new Section("text-section", () => showRunAsText(emptied("told"), runs[chosen]));
 const closeupSection = new Section("closeups-section", () => {
   showCloseups(byId("slow"), runs, runs[chosen]);
@@ -257,9 +258,11 @@ function build() {
   if (refocused instanceof HTMLElement) refocused.focus();
   document.body.classList.toggle("together", sideBySide);
   if (whyPanel.run && (sideBySide || whyPanel.run !== run)) whyPanel.close(false);
-  keepScrollPosition(() => buildCharts(shown));
+  if (chartSection.root.open) keepScrollPosition(() => buildCharts(shown));
+  else buildCharts(shown);
   records = run.pictures && !sideBySide ? new RecordBoxes(byId("records"), run.pictures, {}) : null;
   byId("records").hidden = !records;
+  recordSection.drawnSize = "";
   showPartitionChooser();
   showEvents();
   showTime(screen.t);
@@ -289,7 +292,7 @@ function showTime(t) {
   dock.update();
   zoom.follow(t);
   for (const chart of charts) chart.show(t);
-  if (records) records.show(pictureAt(records.pictures, t));
+  if (records && recordSection.root.open) records.show(pictureAt(records.pictures, t));
   eventList.follow(t);
   whyPanel.markPastEvents(t);
   scheduleUrlUpdate();

@@ -25,6 +25,19 @@ function writeRate(frames, lane) {
   return rates.length < MIN_RATE_SAMPLES ? 0 : rates[rates.length >> 1];
 }
 
+/**
+ * The times of the pictures that can need more space than the picture before. The logs have a fixed size, so that the
+ * copies of a record and the high watermark do not matter.
+ * @param {Pictures | undefined} pictures
+ */
+function layoutTimes(pictures) {
+  const steps = pictures?.steps ?? [];
+  const shapes = steps.map(({ partitions }) => JSON.stringify(partitions.map(({ leader, watermark, groups, outside }) =>
+    [leader, watermark < 0, outside, groups.map(({ member, position, committed, received }) =>
+      [member, position < 0, committed < 0, received.length, received.filter(([, , isDone]) => isDone).length])])));
+  return steps.filter((step, i) => step.arrivals?.length || shapes[i] !== shapes[i - 1]).map(step => step.t);
+}
+
 export class Plan {
   /**
    * @param {Run} run @param {Diagram} diagram @param {ClusterViewOptions} options @param {DiagramChoice} choice
@@ -35,6 +48,7 @@ export class Plan {
     this.id = id;
     this.diagram = diagram;
     this.pictures = run.pictures;
+    this.pictureTimes = run.pictures?.steps.map(step => step.t) ?? [];
     this.labels = run.pictures && recordLabels(run.pictures);
     this.excerpts = run.drawings?.order ?? [];
     this.knows = options.knows || (() => true);
@@ -49,8 +63,9 @@ export class Plan {
     this.maxima = new Map();
     /** @type {Scene[]} */
     this.scenes = diagram.frames.map(frame => new Scene(this, frame));
-    for (const { t } of this.pictures?.steps || [])
-      this.scenes.push(new Scene(this, diagram.frames.filter(frame => frame.t <= t).pop() || diagram.frames[0], t));
+    const frameTimes = diagram.frames.map(frame => frame.t);
+    for (const t of layoutTimes(run.pictures))
+      this.scenes.push(new Scene(this, diagram.frames[Math.max(0, d3.bisectRight(frameTimes, t) - 1)], t));
     this.inRows = this.fitsInRows();
     this.brokerRanks = this.rankBrokers();
     const brokers = this.most("all brokers", scene => scene.frame.brokers.length);

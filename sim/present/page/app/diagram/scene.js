@@ -35,7 +35,7 @@ export class Scene {
     this.links = frame.links.filter(link => plan.lanes.includes(link.lane));
     // At time 0, the frame has the state before all events.
     const steps = plan.pictures?.steps || [];
-    this.pictureIndex = t === 0 ? 0 : Math.max(0, steps.filter(step => step.t <= t).length - 1);
+    this.pictureIndex = t === 0 ? 0 : Math.max(0, d3.bisectRight(plan.pictureTimes, t) - 1);
     const picture = steps[this.pictureIndex];
     this.pictures = (picture?.partitions || []).filter(({ name }) => plan.partitions.includes(name));
     /** The named records have changed since the frame was recorded. */

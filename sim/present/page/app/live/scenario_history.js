@@ -134,9 +134,8 @@ export class ScenarioHistory {
     const previous = oldRun && { version: old, run: oldRun, t: t ?? screen.t, change };
     const wasAtResult = !!oldRun && t === undefined && screen.step === screen.steps.length - 1;
     this.select({ spec: { ...spec, ...written, text, variant }, runs, command: page.command, previous });
-    host.show(runs, run, t ?? screen.t);
-    if (wasAtResult) screen.goToStep(Infinity);
-    if (t === undefined) screen.announce(verdictOf(run));
+    host.show(runs, run, wasAtResult ? Infinity : t ?? screen.t);
+    if (t === undefined && !wasAtResult) screen.announce(verdictOf(run));
     return response;
   }
 

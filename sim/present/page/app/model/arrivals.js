@@ -24,9 +24,14 @@ export function arrivalsOf(pictures, index, group, partitions) {
   if (!hasArrivalOrder(pictures))
     return received.map(([box, count, done]) => ({ box, mark: count > 1 ? `${count} times` : "", pending: !done }));
   const pending = new Set(received.filter(([, , done]) => !done).map(([box]) => box));
-  return pictures.steps.slice(0, index + 1).flatMap(step => step.arrivals || [])
-    .filter(([name, partition]) => name === group && partitions.includes(partition))
-    .map(([, , box, mark]) => ({ box, mark, pending: pending.has(box) }));
+  /** @type {Arrival[]} */
+  const arrivals = [];
+  for (let step = 0; step <= index; ++step) {
+    for (const [name, partition, box, mark] of pictures.steps[step].arrivals ?? []) {
+      if (name === group && partitions.includes(partition)) arrivals.push({ box, mark, pending: pending.has(box) });
+    }
+  }
+  return arrivals;
 }
 
 /**

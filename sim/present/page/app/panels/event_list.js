@@ -78,7 +78,8 @@ export class EventList {
   }
 
   scrollToCurrent() {
-    if (this.current) this.root.scrollTop = this.current.item.offsetTop - this.root.clientHeight / 3;
+    if (!this.current || this.root.closest("details:not([open])")) return;  // the size would force a layout
+    this.root.scrollTop = this.current.item.offsetTop - this.root.clientHeight / 3;
   }
 }
 

@@ -111,7 +111,7 @@ export class FirstScreen {
   }
 
   /**
-   * Shows a run at time `t`, or else at its first step. `runs` are its variants, and include it.
+   * Shows a run at time `t`, or else at its first step. Infinity is its last step. `runs` are its variants.
    * @param {Run} run @param {{runs?: Run[], title?: string, t?: number, choice?: DiagramChoice}} options
    */
   show(run, { runs = [run], title = run.scenario, t, choice = {} } = {}) {
@@ -124,7 +124,7 @@ export class FirstScreen {
     this.showVariants();
     showComparison(this.comparison, runs, run);
     this.drawn = null;
-    if (t === undefined) this.goToStep(0);
+    if (t === undefined || t === Infinity) this.goToStep(t ?? 0);
     else this.seek(t);
   }
 
