@@ -93,7 +93,7 @@ def take_screenshots(page: str, shell: Shell, with_browser: bool) -> None:
         if not (shell.folder / address.partition("#")[0]).exists():
             raise ExampleError(f"no example writes the report {address}")
         shell.write(picture, "")
-        script = shlex.quote(str(shell.root / "tests/page/screenshots.py"))
+        script = shlex.quote(str(shell.root / "tests/report/page/screenshots.py"))
         if with_browser and (errors := shell.run(f"echo {shlex.quote(request)} | /usr/bin/python3 -B {script}")):
             raise ExampleError("\n".join(errors))
 

@@ -107,7 +107,7 @@ def scenario_alone(*options: str) -> Callable[[Entry], list[str] | None]:
 
 def verdicts_alone(entry: Entry) -> list[str] | None:
     file = entry.name.split()[0]
-    return script("tests/verdicts/check", file) if file.endswith(".yaml") else None
+    return script("tests/why/check", file) if file.endswith(".yaml") else None
 
 
 EXPLAIN = ("--explanations", "--sample")
@@ -156,9 +156,9 @@ ROTATION = [
     random_scenarios("chaos", "random scenarios keep the invariants and settle", 40, "--lag"),
     random_scenarios("deliveries", "the figures of consumers equal those of plain lists", 100, "--deliveries"),
     Check("figures", "each figure has the same label and value in every command",
-          lambda seed: script("tests/figures/check", "kafkasim", *seeds(5, seed))),
+          lambda seed: script("tests/commands/figures/check", "kafkasim", *seeds(5, seed))),
     Check("recount", "a script counts the same skipped, lost and repeated records from the event trace",
-          lambda seed: script("tests/recount/check", "kafkasim", *seeds(20, seed))),
+          lambda seed: script("tests/commands/recount/check", "kafkasim", *seeds(20, seed))),
     random_scenarios("explanations", "the findings of random scenarios with one feature", 16, *EXPLAIN),
     sanitized("chaos", "random scenarios", lambda seed: chaos(*seeds(4, seed))),
     Check("lessons", "the expectations of lessons hold for any seed", lesson_expectations,
@@ -166,7 +166,7 @@ ROTATION = [
     Check("released", "the scenarios and files of released versions",
           lambda seed: seeded(seed, "kafkasim_tests", "[released]")),
     Check("kills", "a killed command leaves whole files",
-          lambda seed: script("tests/files/kills", PROGRAM, "--every", "24", "--seed", str(seed))),
+          lambda seed: script("tests/commands/files/kills", PROGRAM, "--every", "24", "--seed", str(seed))),
     fuzzer("scenario"),
     Check("unit", "the unit tests that draw seeds or samples",
           lambda seed: unit_tests(4, seed, r"testing::(seeds|in_sample|further_seed)\(")),
@@ -176,7 +176,7 @@ ROTATION = [
     random_scenarios("explanations/overlapping", "the findings of random scenarios with overlapping faults", 20,
                      *EXPLAIN, "--overlapping"),
     Check("focus", "focused runs against the full runs of random scenarios",
-          lambda seed: script("tests/focus/compare", PROGRAM, "--random", seeds(12, seed)[1])),
+          lambda seed: script("tests/commands/focus/compare", PROGRAM, "--random", seeds(12, seed)[1])),
     Check("requests", "random requests of real clients", lambda seed: requests(20, seed)),
     fuzzer("requests"),
     Check("answers", "a lesson's question has one right answer for seeds 2 to 20",
@@ -191,7 +191,8 @@ ROTATION = [
     Check("same-numbers", "the summary, the files and the report of a lesson agree",
           lambda seed: script("tests/scenarios/same_numbers.py", PROGRAM, *part(lessons(), 10, seed))),
     Check("diagram", "the steps of the cluster diagram agree with `state`, for lessons and random scenarios",
-          lambda seed: script("tests/page/diagram_state.py", PROGRAM, *part(lessons(), 6, seed), *seeds(6, seed))),
+          lambda seed: script("tests/report/page/diagram_state.py", PROGRAM,
+                              *part(lessons(), 6, seed), *seeds(6, seed))),
     Check("drawn-numbers", "the pictures of random scenarios have the peaks and totals of their summaries",
           lambda seed: ["sh", "-c",
                         " ".join([*chaos("--print", *seeds(20, seed)), "| kafkasim_tests [drawn-numbers]"])]),
@@ -210,7 +211,7 @@ ROTATION = [
     Check("explanations/lessons", "the findings of lessons",
           lambda seed: chaos(*EXPLAIN, *part(lessons(), 8, seed)), alone=scenario_alone(*EXPLAIN)),
     Check("verdicts", "each verdict of `why` for lessons and random scenarios, repeated with `run --set`",
-          lambda seed: script("tests/verdicts/check", "--random", seeds(3, seed)[1], *part(lessons(), 3, seed)),
+          lambda seed: script("tests/why/check", "--random", seeds(3, seed)[1], *part(lessons(), 3, seed)),
           alone=verdicts_alone),
     random_scenarios("explanations/claims", "the findings of random scenarios in the whole language", 30,
                      *EXPLAIN, "--no-reruns"),
@@ -221,7 +222,8 @@ ROTATION = [
           lambda seed: script("tests/docs/refresh", "--check", "--program", PROGRAM, "--only-examples-of",
                               "command-line.md")),
     Check("pages", "reports in a browser",
-          lambda seed: script("tests/page/pages.py", PROGRAM, "scenarios", *part([*lessons(), "hour"], 6, seed))),
+          lambda seed: script("tests/report/page/pages.py", PROGRAM, "scenarios",
+                              *part([*lessons(), "hour"], 6, seed))),
     sanitized("requests", "random requests of real clients", lambda seed: requests(2, seed)),
     Check("applications", "kafkasim test finds the bugs of real applications",
           lambda seed: seeded(seed, *PYTEST, "tests/serve/test_bugs.py", "tests/serve/test_services.py")),
@@ -256,13 +258,13 @@ ROTATION = [
     Check("fixed/schema", "the JSON Schema accepts the shipped scenarios",
           lambda seed: script("tests/schema_check.py", PROGRAM, "scenarios")),
     Check("fixed/pages", "the texts and controls of reports in a browser",
-          lambda seed: script("tests/page/pages.py", PROGRAM, "scenarios", "--some")),
+          lambda seed: script("tests/report/page/pages.py", PROGRAM, "scenarios", "--some")),
     Check("fixed/install", "cmake --install", lambda seed: ["tests/packages/check", "build/release", "--install-only"]),
     Check("fixed/libraries", "a module calls only its dependencies",
           lambda seed: script("tests/tidy/libraries", "build/release/objects.txt")),
     Check("fixed/vocabulary", "messages and comments use Kafka's terms", lambda seed: script("tests/tidy/vocabulary")),
     Check("fixed/verdicts", "each property of the check `verdicts` detects a planted fault",
-          lambda seed: [*PYTEST, "tests/verdicts/test_faults.py"]),
+          lambda seed: [*PYTEST, "tests/why/test_faults.py"]),
     Check("fixed/imports", "each sample of `import` recovers from each suggested fault",
           lambda seed: [*PYTEST, "tests/sim/scenario/import/test_runs.py"]),
     Check("intervals", "95 % of the confidence intervals of a sweep contain the true value",
@@ -279,8 +281,8 @@ def fixed(name: str, about: str, command: list[str], *needs: str, hours: int = 1
 
 
 RELEASE = [
-    fixed("release/ssh", "a sweep over ssh", script("tests/cluster/over_ssh.py", PROGRAM), "cluster"),
-    fixed("release/slurm", "a sweep on Slurm", script("tests/cluster/on_slurm.py", PROGRAM), "cluster"),
+    fixed("release/ssh", "a sweep over ssh", script("tests/many_machines/over_ssh.py", PROGRAM), "cluster"),
+    fixed("release/slurm", "a sweep on Slurm", script("tests/many_machines/on_slurm.py", PROGRAM), "cluster"),
     fixed("release/packages", "the Debian package and the tarball", ["tests/packages/check", "build/release"]),
     fixed("release/git", "an installation from a git URL", ["tests/packages/from_git"]),
     fixed("release/clients", "clients from package registries", [*PYTEST, "tests/serve/test_registries.py"]),
@@ -292,13 +294,14 @@ RELEASE = [
 BY_NAME = [
     fixed("all/compilers", "the fingerprints with other compilers and libraries", ["tests/determinism"], "compilers",
           hours=5),
-    fixed("all/focus", "focused runs against the full runs of 21 scenarios", script("tests/focus/compare", PROGRAM)),
+    fixed("all/focus", "focused runs against the full runs of 21 scenarios",
+          script("tests/commands/focus/compare", PROGRAM)),
     fixed("all/tidy", "clang-tidy on all files", ["tests/tidy/run"], "tidy", hours=5),
     Check("all/overlapping", "the exact share of unknown causes in 1,000 random scenarios",
           lambda seed: ["kafkasim_chaos", "--explanations", "--overlapping", "--seeds", "21..1020"], timeout=3 * 3600,
           alone=scenario_alone(*EXPLAIN, "--overlapping")),
     Check("all/verdicts", "each verdict of `why` for all lessons and 100 random scenarios",
-          lambda seed: script("tests/verdicts/check", "--random", "1..100", *lessons()), timeout=3 * 3600),
+          lambda seed: script("tests/why/check", "--random", "1..100", *lessons()), timeout=3 * 3600),
     Check("all/lessons", "the exact share of unknown causes in all lessons",
           lambda seed: ["kafkasim_chaos", "--explanations", *lessons()], timeout=3 * 3600,
           alone=scenario_alone(*EXPLAIN)),

@@ -79,7 +79,7 @@ def exercises(root: pathlib.Path) -> list[dict[str, str]]:
 
 
 def playground_data(scenarios: pathlib.Path) -> dict[str, object]:
-    """The same data as sim/commands/cli/learn/playground.cpp writes. tests/report_server compares the two."""
+    """The same data as sim/commands/cli/learn/playground.cpp writes. tests/report/server compares the two."""
     return {
         "format": 1,
         "command": "",
