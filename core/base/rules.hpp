@@ -30,6 +30,8 @@ struct Rules {
   bool before_journal_10 = false;
   /// Faults follow the rules with which journals of versions 1 to 11 were recorded.
   bool before_journal_12 = false;
+  /// A broker notices at once that its fetch of metadata has timed out, as in journals of versions 1 to 12.
+  bool exact_metadata_timeouts = false;
 #define KAFKASIM_IN_DEFAULT(...) default_release_has({__VA_ARGS__})
 #define RULE(name, area, since, ...) bool name = KAFKASIM_IN_DEFAULT since;
 #include "core/base/rules.inc"
@@ -56,6 +58,7 @@ struct Rules {
     visit("equal_replica_times", equal_replica_times);
     visit("before_journal_10", before_journal_10);
     visit("before_journal_12", before_journal_12);
+    visit("exact_metadata_timeouts", exact_metadata_timeouts);
 #define RULE(name, ...) visit(#name, name);
 #include "core/base/rules.inc"
 #undef RULE

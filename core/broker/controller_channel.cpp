@@ -52,6 +52,7 @@ ControllerChannel::Signal ControllerChannel::begin(Instant since, Turn& turn) {
 void ControllerChannel::send(Request request, Turn& turn) {
   INVARIANT(wanted_, "only a wanted request is sent");
   client_.send(controller_, std::move(request), times_.request_timeout, 0, turn);
+  sent_ = turn.now;
   arm(turn);
 }
 
@@ -78,7 +79,22 @@ void ControllerChannel::on_not_controller(ChannelId channel, Correlation correla
   turn.out.timer({TimerKind::controller_channel, static_cast<std::int32_t>(link_)}, turn.now);
 }
 
+// The thread looks for timeouts only after a poll. A request expires when it is older than its timeout, in whole
+// milliseconds, so the first poll can end too early. That happened in 19 of 40 recorded timeouts.
+Duration ControllerChannel::rest_of_poll(Turn& turn) const {
+  const Duration poll = times_.poll_timeout;
+  if (poll == Duration{}) return {};
+  if (client_.state(controller_) == ConnectionState::connecting)
+    return (poll - (turn.now - client_.last_attempt(controller_)) % poll) % poll;
+  const bool is_due = client_.in_flight() > 0 && turn.now == sent_ + times_.request_timeout;
+  return is_due && turn.choices.below(Choice::timer_phase, 2) == 0 ? poll : Duration{};
+}
+
 ControllerChannel::Signal ControllerChannel::on_timer(Turn& turn) {
+  if (const Duration rest = rest_of_poll(turn); rest > Duration{}) {
+    turn.out.timer({TimerKind::controller_channel, static_cast<std::int32_t>(link_)}, turn.now + rest);
+    return Signal::nothing;
+  }
   for (const Disconnection& lost : client_.on_tick(turn))
     if (lost.node == controller_ && wanted_) fail(turn.now);
   return pursue(turn);

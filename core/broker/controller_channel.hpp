@@ -12,9 +12,10 @@ struct ControllerChannelTimes {
   Duration reconnect_backoff_max{};
   Duration request_timeout{};  // after it the connection is closed
   Duration retry_timeout{};    // after it the request is given up; Duration::max() = never
+  Duration poll_timeout{};     // if it is not zero, timeouts are noticed only at this interval
 
   friend bool operator==(const ControllerChannelTimes&, const ControllerChannelTimes&) = default;
-  FIELDS(reconnect_backoff, reconnect_backoff_max, request_timeout, retry_timeout)
+  FIELDS(reconnect_backoff, reconnect_backoff_max, request_timeout, retry_timeout, poll_timeout)
 };
 
 /// Kafka's NodeToControllerChannelManager (and the Raft channel of an observer). The owner builds the request each time
@@ -55,10 +56,11 @@ class ControllerChannel {
   bool owns(ChannelId channel) const { return client_.owns(channel); }
 
   friend bool operator==(const ControllerChannel&, const ControllerChannel&) = default;
-  FIELDS(link_, controller_, active_, times_, client_, wanted_, failed_, since_, looked_up_)
+  FIELDS(link_, controller_, active_, times_, client_, wanted_, failed_, since_, sent_, looked_up_)
 
  private:
   Signal pursue(Turn& turn);
+  Duration rest_of_poll(Turn& turn) const;
   void fail(Instant now);
   void arm(Turn& turn) const;
 
@@ -70,6 +72,7 @@ class ControllerChannel {
   bool wanted_ = false;
   bool failed_ = false;  // no connection attempt has followed the last failure yet
   Instant since_{};      // when the wish began; meaningful while wanted_
+  Instant sent_{};
   Instant looked_up_{};  // the last lookup that followed a failure
 };
 

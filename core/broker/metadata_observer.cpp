@@ -10,14 +10,17 @@ namespace kafkasim::core {
 namespace {
 
 constexpr Duration kFetchMaxWait = 500ms;  // KafkaRaftClient.MAX_FETCH_WAIT_MS (R3.7)
+constexpr Duration kFetchTimeout = 2s;     // controller.quorum.request.timeout.ms
 
-// controller.quorum.request.timeout.ms 2 000; KafkaRaftManager's network client: reconnect 50 to 500.
-constexpr ControllerChannelTimes kChannelTimes{50ms, 500ms, 2s, Duration::max()};
+// The network client of KafkaRaftManager. Without a response, its thread wakes only when a fetch times out.
+ControllerChannelTimes channel_times(const Rules& rules) {
+  return {50ms, 500ms, kFetchTimeout, Duration::max(), rules.exact_metadata_timeouts ? Duration{} : kFetchTimeout};
+}
 
 }  // namespace
 
-MetadataObserver::MetadataObserver(BrokerId id, NodeId controller)
-    : id_{id}, channel_{ControllerLink::metadata, controller, kChannelTimes} {}
+MetadataObserver::MetadataObserver(BrokerId id, NodeId controller, const Rules& rules)
+    : id_{id}, channel_{ControllerLink::metadata, controller, channel_times(rules)} {}
 
 void MetadataObserver::join_quorum(std::vector<NodeId> voters, LeaderAndEpoch known, const BrokerConfig& config) {
   quorum_.emplace(id_, std::move(voters), known, config);

@@ -17,7 +17,7 @@ class QuorumObserver;  // quorum/quorum_observer.hpp
 /// it replays them and then calls fetch_from again.
 class MetadataObserver {
  public:
-  MetadataObserver(BrokerId id, NodeId controller);
+  MetadataObserver(BrokerId id, NodeId controller, const Rules& rules);
   SPECIAL_MEMBERS(MetadataObserver);
 
   /// Follows the leader of these voters instead of a single controller. Call it before start().

@@ -156,6 +156,8 @@ class NetworkClient {
 
   // --- questions --------------------------------------------------------------------------------------------------
   ConnectionState state(NodeId node) const;
+  /// When the attempt began. The connection must be in the state `connecting`.
+  Instant last_attempt(NodeId node) const { return find(node)->last_attempt; }
   bool connected(NodeId node) const { return state(node) == ConnectionState::connected; }
   /// When ready() may connect again; kNever while connecting or connected.
   Instant may_connect_at(NodeId node, Instant now) const;

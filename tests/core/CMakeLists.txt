@@ -4,6 +4,7 @@ kafkasim_unit_tests(core
   broker/compaction_test.cpp broker/coordinator_host_test.cpp broker/delayed_fetch_test.cpp
   broker/delete_records_test.cpp broker/dynamic_settings_test.cpp broker/fetcher_waits_test.cpp
   broker/follower_fetch_test.cpp broker/forwarder_test.cpp broker/inter_broker_requests_test.cpp
+  broker/controller_channel_test.cpp
   broker/life_cycle_test.cpp broker/log_dir_commit_test.cpp broker/log_dir_failure_test.cpp
   broker/offsets_topic_test.cpp broker/partition_table_test.cpp broker/produce_test.cpp
   broker/produce_validation_test.cpp broker/producer_id_blocks_test.cpp broker/reassignment_test.cpp
@@ -17,6 +18,7 @@ kafkasim_unit_tests(core
   client/consumer/pattern_subscription_test.cpp client/consumer/position_errors_test.cpp
   client/consumer/positions_test.cpp client/consumer/rebalance_listener_test.cpp
   client/consumer/static_membership_test.cpp client/consumer_test.cpp client/librdkafka_partitioner_test.cpp
+  client/librdkafka_queue_test.cpp
   client/producer/accumulator_test.cpp client/producer/bench.cpp client/producer/endings_test.cpp
   client/producer/flush_test.cpp client/producer/freeze_test.cpp client/producer/murmur2_test.cpp
   client/producer/orders_test.cpp client/producer/retry_test.cpp client/producer/sequences_test.cpp

@@ -15,6 +15,12 @@ from pages import Row, ends
 # The brokers' logs show this time on the recording machine, where all processes are new and share two cores.
 HOST = "cluster.host.replica.first=5ms..15ms"
 WARM = "tests/reality/warm/"  # these scenarios are recorded on warm JVMs, and simulated with the defaults
+MORE_SEEDS = pathlib.Path(__file__).with_name("more-seeds.txt").read_text().splitlines()
+
+
+def seeds_of(experiment: str) -> str:
+    """The seeds of an experiment's rows in the tables."""
+    return "1..200" if experiment in MORE_SEEDS else "1..20"
 
 
 def is_stall(row: Row) -> bool:
@@ -66,7 +72,7 @@ def problems(rewrite: bool) -> list[str]:
             f"0 do not count. Some times of the model were fitted to these recordings, so new ones can agree less.")
     rows = older + quiet
     headline = (f"We ran the same faults on real Kafka clusters. In {sum(judged)} of {len(judged)} comparisons, the "
-                f"median of 20 random seeds has the real outcome (such as lost records, or none), or the frequencies "
+                f"median random seed has the real outcome (such as lost records, or none), or the frequencies "
                 f"are similar where real runs vary. Times and counts match in {sum(not row.differs for row in rows)} "
                 f"of {len(rows)} comparisons, so treat them as [estimates](docs/accuracy.md).")
     for page, sentences in ((pages.ROOT / "README.md", headline), (pages.ACCURACY, text)):

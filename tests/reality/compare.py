@@ -2,7 +2,8 @@
 """Compares the scenarios in scenarios/reality with the values recorded on real Kafka brokers (recorded.csv).
 
   compare.py            Runs every scenario with seeds 1 to 20 and rewrites the table in scenarios/reality/README.md,
-                        and the counts in the docs. Fails if an expectation fails for any seed.
+                        and the counts in the docs. Fails if an expectation fails for any of these seeds.
+                        The rows of the experiments in more-seeds.txt are for seeds 1 to 200.
   compare.py --check    Runs seeds 1 and 2. Also fails if a metric is outside its simulated range in that table.
   compare.py NAME...    Runs only these experiments and prints their rows. --check also accepts names.
 
@@ -100,7 +101,8 @@ def run(options, experiment, figures, seeds):
         for figure, probe in zip(figures, probes):
             figure.values.append(parse(lines[probe].split(" | ")[0]))
         failing += [f"{experiment}, seed {document['seed']}: expected {line['text']}, got {line['value']}"
-                    for line in document["expectations"] if not line["holds"] and line["text"] not in probes]
+                    for line in document["expectations"]
+                    if not line["holds"] and line["text"] not in probes and document["seed"] <= 20]
     return failing
 
 
@@ -144,7 +146,8 @@ def main():
     seeds = "1..2" if options.check else "1..20"
     wrong = []
     for experiment in experiments:
-        wrong += run(options, experiment, [figure for figure in figures if figure.experiment == experiment], seeds)
+        wrong += run(options, experiment, [figure for figure in figures if figure.experiment == experiment],
+                     seeds if options.check else agreement.seeds_of(experiment))
 
     if options.check:
         wrong += outside_of_page(figures)

@@ -2,6 +2,7 @@
 """Compares lessons with what tests/reality/record measured of them on a real cluster (lessons.csv).
 
   lessons.py            Runs the recorded scenarios with seeds 1 to 20. Rewrites their tables, scores and picture.
+                        Those in more-seeds.txt run with seeds 1 to 200.
   lessons.py --check    Runs seeds 1 and 2, and fails if a metric is outside its simulated range in the tables.
 
 With FILE..., as lessons.csv names them, both run only these. Both fail if tests/known_failures.txt does not list
@@ -116,8 +117,9 @@ def main() -> int:
             parser.error("FILE must be a file in lessons.csv")
     for figures in experiments:
         file, _, variant = figures[0].experiment.partition(" ")
-        simulate(options.program, scenario_text(ROOT / file), variant, figures, "1..2" if options.check else "1..20",
-                 file.startswith(agreement.WARM), options.jobs)
+        seeds = "1..2" if options.check else agreement.seeds_of(figures[0].experiment)
+        simulate(options.program, scenario_text(ROOT / file), variant, figures, seeds, file.startswith(agreement.WARM),
+                 options.jobs)
     wrong = picture_problems(options)
     for page in (pages.QUIET, overlap.VALUES):
         figures = [one for one in recorded if page_of(one) == page]

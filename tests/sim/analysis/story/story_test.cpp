@@ -66,7 +66,7 @@ TEST_CASE("a story shows the events of a run with their reasons", "[story][table
   std::size_t compared = 0;
   for (const test::Case& story : test::read_cases(test::source_path("tests/sim/analysis/story/stories.txt"))) {
     const auto is_its_snapshot = [&](const test::Case& snapshot) { return snapshot.title == story.title; };
-    if (std::none_of(snapshots.begin(), snapshots.end(), is_its_snapshot) && !testing::runs_row(story.title, 4))
+    if (std::none_of(snapshots.begin(), snapshots.end(), is_its_snapshot) && !testing::runs_row(story.title, 8))
       continue;
     INFO(story.title);
     const std::vector<Result> results = run_story_case(story.input);
