@@ -4,7 +4,7 @@ import { isBlocked } from "./scene.js";
 
 /** @typedef {import("./column_grid.js").ColumnGrid} Grid */
 
-const TRUNK_START = 10, TRUNKS_WIDTH = 30, PRODUCER_TRUNK_PITCH = 12, CORNER = 12, MAX_CROSSINGS = 6;
+const TRUNK_START = 10, TRUNKS_WIDTH = 30, PRODUCER_TRUNK_PITCH = 12, CORNER = 12, LABEL_GAP = 10, MAX_CROSSINGS = 6;
 /** With less space between the lanes, a follower's link is drawn only if it has a problem. */
 const MIN_FETCH_PITCH = 62;
 const weight = "light";
@@ -26,6 +26,13 @@ function approach(grid, { kind, lane, broker }) {
     || passed.some(({ name }) => grid.hasBox(lane, name) || targets.includes(name));
   return { x: fromLeft ? cell.x : cell.x + cell.w, y, level: obstructed ? cell.y - grid.bypass : y };
 }
+
+/**
+ * The height of a link at the edge of the cluster. A producer's link stays on its lane until it has passed the label.
+ * @param {Grid} grid @param {Link} link
+ */
+const edgeLevel = (grid, link) =>
+  link.kind === "produce" && grid.style.labelled ? grid.laneY(link.lane) : approach(grid, link).level;
 
 /**
  * The number of links that share their lane with another producer. Their curves would cross.
@@ -58,14 +65,16 @@ function drawProduceLinks(grid, ports) {
   const bundled = scene.plan.most("crossings", crossings) > MAX_CROSSINGS;
   const start = bundled ? drawProducerBundles(grid, ports) : area.x;
   for (const port of bundled ? [] : ports) {
-    const entry = { x: area.x, y: approach(grid, port.link).level };
+    const entry = { x: area.x, y: edgeLevel(grid, port.link) };
     const d = `M${port.x} ${port.y}${bend(port, entry)}`;
     drawLinks(scene, [port.link], { d, badge: onBend(port, entry, 0.7), weight });
   }
   for (const links of byReplica(ports.map(port => port.link))) {
     const { x, y, level } = approach(grid, links[0]);
     const turn = { x: x - 3 * grid.inset - 8, y: level };
-    const d = `M${start} ${level}H${Math.max(area.x, turn.x)}${bend(turn, { x: x - 10, y })}h8`;
+    const afterLabel = { x: grid.left - LABEL_GAP, y: edgeLevel(grid, links[0]) };
+    const rise = afterLabel.y === level ? "" : `H${afterLabel.x}${bend(afterLabel, { x: grid.left, y: level })}`;
+    const d = `M${start} ${afterLabel.y}${rise}H${Math.max(area.x, turn.x)}${bend(turn, { x: x - 10, y })}h8`;
     drawLinks(scene, links, { d, head: { x: x - 2, y }, weight }, !bundled);
   }
 }
@@ -76,7 +85,7 @@ function drawProduceLinks(grid, ports) {
  */
 function drawBundle(grid, bundle, x) {
   const { scene } = grid;
-  const levels = bundle.links.map(link => approach(grid, link).level);
+  const levels = bundle.links.map(link => edgeLevel(grid, link));
   const { y } = bundle;
   const toGroup = bundle.x > x;
   const side = toGroup ? CORNER : -CORNER;
