@@ -138,9 +138,9 @@ set(pytest ${python} -m pytest -q -p no:cacheprovider)
 kafkasim_test(docs ${python} ${here}/docs/refresh --check --only-examples-of README.md --program ${program})
 kafkasim_test(course ${python} ${here}/docs/course.py ${program})
 kafkasim_test(monitoring ${python} ${here}/commands/monitoring/check.py ${program})
-file(GLOB why_cases ${here}/why/cases/*.yaml)
+file(GLOB why_cases ${here}/why/cases/[a-c]*.yaml)  # tests/soak has all cases
 kafkasim_test(why ${python} ${here}/why/check --program ${program} ${why_cases})
-kafkasim_test(same_figures ${python} ${here}/commands/figures/check ${program} --seeds 1..2)
+kafkasim_test(same_figures ${python} ${here}/commands/figures/check ${program} --seeds 1..1)
 kafkasim_test(recount ${python} ${here}/commands/recount/check ${program} --seeds 1..3)
 kafkasim_test(reality ${python} ${here}/reality/compare.py --check leader-crash.acks-1.01 --program ${program})
 kafkasim_test(recorded_lessons ${python} ${here}/reality/lessons.py --check tests/reality/recorded/readme-example.yaml
@@ -149,12 +149,7 @@ kafkasim_test(diagram_layout ${python} ${page}/diagram_layout.py ${program} ${he
 kafkasim_test(followed_record ${python} ${page}/followed_record.py ${program})
 kafkasim_test(recorder ${python} ${here}/reality/rig_test.py)
 kafkasim_test(recorded_scores ${python} ${here}/reality/agreement_test.py)
-foreach(engine server wasm)
-  kafkasim_test(live_pages_${engine} ${python} ${page}/live.py ${program} ${engine})
-  kafkasim_test(clicks_${engine} ${python} ${page}/clicks.py ${program} ${engine})
-  kafkasim_test(challenges_${engine} ${python} ${page}/challenges.py ${program} ${engine})
-  kafkasim_test(exercise_page_${engine} ${python} ${page}/exercises.py ${program} ${engine})
-endforeach()
+kafkasim_test(playground ${python} ${page}/playground.py ${program} server)
 find_program(NODE node)
 if(NODE)
   kafkasim_test(menu_actions ${NODE} ${page}/menu_actions.js ${program})
@@ -162,7 +157,7 @@ endif()
 kafkasim_test(diagram_state ${python} ${page}/diagram_state.py ${program} acks-and-a-leader-crash
               ${here}/../scenarios/course/upgrades.yaml
               ${here}/scenarios/rules/controllers/lag-with-an-isolated-controller.yaml
-              ${page}/joins-around-a-frame.yaml --seeds 1..3)
+              ${page}/joins-around-a-frame.yaml --seeds 1..1)
 kafkasim_test(diagram_groups ${python} ${page}/diagram_state.py ${program} ${page}/consumer-faults.yaml
               --steps 40)
 kafkasim_test(report_server ${pytest} ${here}/report/server)
@@ -207,7 +202,7 @@ if(NOT KAFKASIM_SANITIZE AND NOT KAFKASIM_SANITIZE_THREADS)  # they cannot work 
 else()
   set_tests_properties(report_server PROPERTIES ENVIRONMENT KAFKASIM_SANITIZED=1)
 endif()
-set_tests_properties(kafkasim_tests whole_runs PROPERTIES COST 100)  # they start first
+set_tests_properties(kafkasim_tests whole_runs playground PROPERTIES COST 100)  # they start first
 
 kafkasim_program_objects(objects)
 file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/objects.txt CONTENT "$<JOIN:${objects},\n>\n")  # for tidy/libraries

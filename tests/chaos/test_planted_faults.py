@@ -182,6 +182,7 @@ def outcome(fault: Fault, folder: pathlib.Path) -> tuple[int, set[str]]:
 
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.failure)
+@pytest.mark.sampled(8)
 def test_a_fault_fails_only_its_property(fault: Fault, tmp_path: pathlib.Path) -> None:
     assert outcome(fault, tmp_path) == (1, {fault.failure})
 
@@ -189,6 +190,7 @@ def test_a_fault_fails_only_its_property(fault: Fault, tmp_path: pathlib.Path) -
 # The test chaos_coverage runs COVERAGE without a fault, and the soak runs TRUNCATION.
 @pytest.mark.parametrize("command", [FILE, SEED, EXPLAIN, SHARE, COMMANDS, f"{LESSONS} why state drill report explore"],
                          ids=lambda command: command[:50])
+@pytest.mark.sampled(3)
 def test_nothing_fails_without_a_fault(command: str, tmp_path: pathlib.Path) -> None:
     assert outcome(Fault("", command), tmp_path) == (0, set())
 

@@ -137,8 +137,23 @@ def lesson_expectations(seed: int, *only: str) -> list[str]:
 
 
 PROGRAM, SANITIZED = "build/release/bin/kafkasim", "build/fuzz/bin/kafkasim"
+IMPORT_RUNS = "tests/sim/scenario/import/test_runs.py"
 # The scripts of tests/run that also run under the sanitizers.
 SCRIPTS = ["chaos_found", "course", "exercise_command", "file_names", "file_protection", "monitoring", "pytest_example"]
+
+
+def variations() -> list[list[str]]:
+    """The scripts of which tests/run takes only a sample."""
+    tables = [file for file in files("tests/**/test_*.py")
+              if file != IMPORT_RUNS and re.search(r"mark\.(sampled|soak)", pathlib.Path(file).read_text())]
+    return [
+        *([*PYTEST, *part(tables, 4, number)] for number in range(runs_for(tables, 4))),
+        script("tests/report/page/playground.py", PROGRAM, "server"),
+        script("tests/report/page/diagram_layout.py", PROGRAM, "scenarios"),
+        ["node", "tests/report/page/menu_actions.js", PROGRAM],
+        script("tests/commands/search/check", PROGRAM),
+        script("tests/why/check", *files("tests/why/cases/*.yaml")),
+    ]
 
 
 def sanitized(name: str, about: str, command: Callable[[int], list[str]], statuses: tuple[int, ...] = (0,)) -> Check:
@@ -167,6 +182,8 @@ ROTATION = [
           lambda seed: seeded(seed, "kafkasim_tests", "[released]")),
     Check("kills", "a killed command leaves whole files",
           lambda seed: script("tests/commands/files/kills", PROGRAM, "--every", "24", "--seed", str(seed))),
+    Check("variations", "all rows of a script of which tests/run takes a sample",
+          lambda seed: variations()[seed % len(variations())], statuses=(0, 77)),
     fuzzer("scenario"),
     Check("unit", "the unit tests that draw seeds or samples",
           lambda seed: unit_tests(4, seed, r"testing::(seeds|in_sample|further_seed)\(")),
@@ -266,7 +283,7 @@ ROTATION = [
     Check("fixed/verdicts", "each property of the check `verdicts` detects a planted fault",
           lambda seed: [*PYTEST, "tests/why/test_faults.py"]),
     Check("fixed/imports", "each sample of `import` recovers from each suggested fault",
-          lambda seed: [*PYTEST, "tests/sim/scenario/import/test_runs.py"]),
+          lambda seed: [*PYTEST, IMPORT_RUNS]),
     Check("intervals", "95 % of the confidence intervals of a sweep contain the true value",
           lambda seed: ["kafkasim_tests", "[many-seeds]"]),
     Check("mutants", "the determinism check detects deliberate bugs",

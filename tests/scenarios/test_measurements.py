@@ -144,6 +144,7 @@ def test_a_failed_expectation_and_a_warning_are_named_below_the_table(words: lis
     ("kafka-as-a-queue", []),
     ("the-power-fails", []),
 ])
+@pytest.mark.sampled(3)
 def test_each_printed_row_is_in_the_json(scenario: str, words: list[str]) -> None:
     results = json.loads(run(scenario, "--json"))
     runs = {result["variant"]: result for result in results} if isinstance(results, list) else {"": results}

@@ -7,7 +7,7 @@ namespace kafkasim::sim {
 
 const std::vector<Template>& templates() {
   static const std::vector<Template> kSorted = [] {
-    std::vector<const Template*> all;
+    std::vector<const Template*> entries;
     std::vector<std::string_view> ids;
     for (const auto part :
          {fact_templates,    finding_templates, rule_templates,     load_templates,      story_templates,
@@ -16,14 +16,14 @@ const std::vector<Template>& templates() {
           outside_templates, control_templates, security_templates, operation_templates, test_templates,
           picture_templates, cause_templates, short_templates})
       for (const Template& entry : part()) {
-        all.push_back(&entry);
+        entries.push_back(&entry);
         ids.push_back(entry.id);
       }
     std::vector<Template> sorted;
-    sorted.reserve(all.size());
+    sorted.reserve(entries.size());
     for (const std::size_t index : alphabetical_order(ids)) {
       INVARIANT(sorted.empty() || sorted.back().id != ids[index], "a message id has one template");
-      sorted.push_back(*all[index]);
+      sorted.push_back(*entries[index]);
     }
     return sorted;
   }();

@@ -44,6 +44,7 @@ def student(tmp_path):
 
 
 @each_exercise
+@pytest.mark.sampled(6)
 def test_the_file_is_complete(student, file):
     checked = student.run("check", file)
     assert (checked.returncode, checked.stderr) == (0, "")
@@ -58,6 +59,7 @@ def test_the_file_is_complete(student, file):
 
 
 @each_exercise
+@pytest.mark.sampled(6)
 def test_the_start_fails_and_the_tempting_answer_does_another_harm(student, file):
     start, tempting = student.judge(file, {}), student.judge(file, section(file)["tempting"])
     assert (start.returncode, tempting.returncode) == (1, 1)
@@ -69,6 +71,7 @@ def test_the_start_fails_and_the_tempting_answer_does_another_harm(student, file
 
 
 @each_exercise
+@pytest.mark.sampled(12)
 def test_the_solution_holds_for_20_seeds(student, file):
     exercise = section(file)
     assert student.judge(file, exercise["solution"]).returncode == 0
@@ -82,6 +85,7 @@ def test_the_solution_holds_for_20_seeds(student, file):
 
 
 @each_exercise
+@pytest.mark.soak
 def test_the_solution_needs_each_change(student, file):
     solution = section(file)["solution"]
     for name in solution if len(solution) > 1 else ():
@@ -90,6 +94,7 @@ def test_the_solution_needs_each_change(student, file):
 
 
 @pytest.mark.parametrize(("attempt", "facts"), CAUSES)
+@pytest.mark.sampled(3)
 def test_a_cause_has_the_deciding_fact(student, attempt, facts):
     causes = " ".join(student.exercise(*attempt.split()).stdout.split())
     for fact in facts:
@@ -99,6 +104,7 @@ def test_a_cause_has_the_deciding_fact(student, attempt, facts):
 
 
 @pytest.mark.parametrize(("name", "changes", "passes"), LIMITS)
+@pytest.mark.sampled(7)
 def test_the_limits_are_those_of_the_ticket(student, name, changes, passes):
     (file,) = (file for file in FILES if file.stem.endswith(name))
     assert student.judge(file, {**section(file)["solution"], **changes}).returncode == (0 if passes else 1)

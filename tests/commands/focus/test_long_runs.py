@@ -53,6 +53,7 @@ def test_focus_leaves_out_only_the_healthy_load(scenario, tmp_path):
     assert answer_of("run", tmp_path / "out", status=4)["fingerprint"] == focused["fingerprint"]
 
 
+@pytest.mark.soak
 def test_each_command_marks_a_focused_result(scenario, tmp_path):
     out = tmp_path / "out"
     caveat = answer_of("run", scenario, "--focus", "--out", out, status=4)["caveat"]
@@ -84,6 +85,7 @@ def test_each_command_marks_a_focused_result(scenario, tmp_path):
         ("[max(lag(g)) < 10000]", 4),  # the whole run can have a higher peak
     ],
 )
+@pytest.mark.sampled(3)
 def test_only_a_judged_expectation_passes(scenario, expectations, status):
     with open(scenario, "w") as file:
         file.write(BASE.split("expect:")[0] + f"expect: {expectations}\n")
@@ -120,6 +122,7 @@ timeline: [{ at: 70s, crash: leader of t-0, for: 5s }]
         "cluster.network.clients=+25ms",
     ],
 )
+@pytest.mark.sampled(4)
 def test_focus_keeps_the_load_unless_all_is_steady(tmp_path, change):
     (tmp_path / "quiet.yaml").write_text(QUIET)
     words = ["run", tmp_path / "quiet.yaml", *(["--set", change] if change else [])]
@@ -168,6 +171,7 @@ def test_a_fault_meets_the_same_state_as_in_a_whole_run(tmp_path, lines):
     assert answer_of("run", tmp_path / "same.yaml", "--focus")["left_out"]
 
 
+@pytest.mark.soak
 def test_why_confirms_the_fixes_of_focused_reruns(scenario):
     faster = ["--set", "producers.p.rate=100/s"]
     answer = answer_of("why", scenario, "lost", "--seeds", "1", *faster)

@@ -115,6 +115,7 @@ def rewritten(text, error):
 
 
 @pytest.mark.parametrize(("place", "written", "meant"), REWRITES)
+@pytest.mark.sampled(5)
 def test_the_rewrite_loads(tmp_path, place, written, meant):
     text = scenario(**{place: written})
     corrected = scenario(**{place: meant})

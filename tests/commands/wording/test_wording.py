@@ -72,7 +72,8 @@ def answer_of(program, arguments):
     return json.loads(done.stdout)
 
 
-@pytest.mark.parametrize("arguments", SAMPLE if os.environ.get("KAFKASIM_QUICK") == "1" else SAMPLE + LESSONS)
+@pytest.mark.parametrize("arguments", SAMPLE if os.environ.get("KAFKASIM_QUICK") else SAMPLE + LESSONS)
+@pytest.mark.sampled(4)
 def test_run(arguments, tmp_path):
     worded, bare = (results_of(program, arguments.split(), tmp_path / program) for program in PROGRAMS)
     assert worded != bare
@@ -81,6 +82,7 @@ def test_run(arguments, tmp_path):
 
 
 @pytest.mark.parametrize("arguments", QUESTIONS)
+@pytest.mark.sampled(2)
 def test_why(arguments):
     worded, bare = (answer_of(program, arguments.split()) for program in PROGRAMS)
     assert worded != bare

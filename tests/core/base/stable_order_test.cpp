@@ -21,4 +21,8 @@ TEST_CASE("stable_order sorts as std::stable_sort does", "[base]") {
   }
 }
 
+TEST_CASE("alphabetical_order keeps the order of equal names", "[base]") {
+  CHECK(alphabetical_order({"b", "ab", "", "b", "a"}) == std::vector<std::size_t>{2, 4, 1, 0, 3});
+}
+
 }  // namespace kafkasim::stable_order_test

@@ -19,6 +19,7 @@ else:
     from selenium.webdriver.chrome.service import Service
     from selenium.webdriver.common.action_chains import ActionChains
 
+WAIT_SECONDS = 60
 FLAGS = ("--headless=new", "--disable-gpu", "--hide-scrollbars", "--disable-dev-shm-usage", "--disable-quic",
          "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync")
 
@@ -33,7 +34,7 @@ class Browser:
         options.binary_location = CHROMIUM
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
         self.driver = webdriver.Chrome(service=Service(DRIVER), options=options)
-        self.driver.set_page_load_timeout(60)
+        self.driver.set_page_load_timeout(WAIT_SECONDS)
 
     def __enter__(self) -> Browser:
         return self
@@ -58,9 +59,7 @@ class Browser:
         self.driver.get_log("browser")
         start = time.monotonic()
         self.driver.get(page.as_uri() + (f"#{fragment}" if fragment else ""))
-        for _ in range(200):
-            if self.run("return document.body.dataset.ready === 'yes'"):
-                break
+        while not self.run("return document.body.dataset.ready === 'yes'") and time.monotonic() < start + WAIT_SECONDS:
             time.sleep(0.02)
         elapsed = time.monotonic() - start
         if not keep_quiz:

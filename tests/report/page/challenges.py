@@ -1,15 +1,9 @@
-#!/usr/bin/python3
-"""Plays the challenges in a browser, and compares their pictures and verdicts with `kafkasim run`.
-
-Usage: challenges.py PROGRAM server|wasm
-"""
+"""Plays the challenges in a browser, and compares their pictures and verdicts with `kafkasim run`."""
 import json
 import pathlib
 import subprocess
-import sys
 
-from browser import Browser
-from playgrounds import Keys, playground, served, visit, wait
+from playgrounds import Keys, sample, served, visit, wait
 
 HERE = pathlib.Path(__file__).resolve().parent
 SHIPPED = HERE.parents[2] / "scenarios" / "challenges"
@@ -119,30 +113,24 @@ def check_own_challenge(browser):
     assert try_repair(browser, "no-crash")
 
 
-def main(program, engine):
+def check_all(browser, program, engine, address):
     own = HERE / "own-challenge.yaml"
     figures = {name: measured(program, name, figure) for name, (figure, _, _) in CHALLENGES.items()}
-    with playground(program, engine) as address, Browser() as browser:
-        browser.size(1280, 720)
-        check_replay(browser, address)
-        check_links(browser)
-        browser.size(1280, 720, reduced_motion=True)
-        visit(browser, f"{address}#durability", "#challenge [data-do=fault]")
-        for name in CHALLENGES:
-            check_challenge(browser, name, figures[name])
-        assert wait(browser, "document.body.dataset.start === 'free-play'")
-        browser.size(390, 844, reduced_motion=True)
-        browser.find("#start [data-do=durability]").click()
-        for name in CHALLENGES:
-            check_challenge(browser, name, figures[name])
-        browser.find("#scenario-file").send_keys(str(own))
-        check_own_challenge(browser)
-        if engine == "server":
-            with served(program, str(own)) as own_address:
-                visit(browser, own_address, "#challenge [data-do=fault]")
-                check_own_challenge(browser)
-        assert not browser.console_messages()
-
-
-if __name__ == "__main__":
-    main(*sys.argv[1:])
+    browser.size(1280, 720)
+    check_replay(browser, address)
+    check_links(browser)
+    browser.size(1280, 720, reduced_motion=True)
+    visit(browser, f"{address}#durability", "#challenge [data-do=fault]")
+    for name in CHALLENGES:
+        check_challenge(browser, name, figures[name])
+    assert wait(browser, "document.body.dataset.start === 'free-play'")
+    browser.size(390, 844, reduced_motion=True)
+    browser.find("#start [data-do=durability]").click()
+    for name in sample(list(CHALLENGES), 4):
+        check_challenge(browser, name, figures[name])
+    browser.find("#scenario-file").send_keys(str(own))
+    check_own_challenge(browser)
+    if engine == "server":
+        with served(program, str(own)) as own_address:
+            visit(browser, own_address, "#challenge [data-do=fault]")
+            check_own_challenge(browser)

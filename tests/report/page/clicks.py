@@ -1,8 +1,4 @@
-#!/usr/bin/python3
-"""Builds and breaks clusters with the mouse and the keyboard, as a user of the playground does.
-
-Usage: clicks.py PROGRAM server|wasm     exits with 77 (skipped) without that engine
-"""
+"""Builds and breaks clusters with the mouse and the keyboard, as a user of the playground does."""
 from __future__ import annotations
 
 import base64
@@ -10,22 +6,20 @@ import json
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
 import time
 import zlib
 from typing import Any
 
-from browser import Browser
+from browser import WAIT_SECONDS, Browser
 from playgrounds import (
-    WAIT_SECONDS,
     Keys,
     apply_action,
     change_settings,
     compared,
     heading,
-    playground,
     press_in_dock,
+    sample,
     select_part,
     served,
     shown_fingerprints,
@@ -395,17 +389,10 @@ CHECKS = [check_loss_and_fix, check_late_click_and_seed, check_lesson, check_sho
           check_missing_records, check_player, check_opened_file]
 
 
-def main() -> None:
-    program, engine = sys.argv[1:]
-    with playground(program, engine) as address, tempfile.TemporaryDirectory() as folder, Browser() as browser:
+def check_all(browser: Browser, program: str, engine: str, address: str) -> None:
+    with tempfile.TemporaryDirectory() as folder:
         session = Session(browser, program, address, pathlib.Path(folder))
-        checks = [*CHECKS, check_served_file] if engine == "server" else CHECKS
-        for check in checks:
+        for check in sample([*CHECKS, check_served_file] if engine == "server" else CHECKS, 5):
             browser.size(1366, 768, reduced_motion=True)  # the animation would take most of the CPU time
             check(session)
             assert not (messages := browser.console_messages()), messages
-    print(f"{len(checks)} checks of clicks passed")
-
-
-if __name__ == "__main__":
-    main()

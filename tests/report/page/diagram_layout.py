@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import os
 import pathlib
 import random
 import subprocess
@@ -13,7 +14,7 @@ from collections.abc import Iterator
 from browser import Browser
 
 HERE = pathlib.Path(__file__).resolve().parent
-SAMPLE_SIZE = 12
+SAMPLE_SIZE = 2 if os.environ.get("KAFKASIM_QUICK") else 12
 WIDTH, STAGE_WIDTH, PHONE_WIDTH = 1366, 830, 360
 STAGE_HEIGHT = 380
 OTHER_FOLDERS = ("reality", "studies", "exercises")

@@ -1,9 +1,6 @@
-#!/usr/bin/python3
 """Solves exercises in the playground with the mouse, and compares the verdicts with those of the program.
 
 It also checks the list of lessons.
-
-Usage: exercises.py PROGRAM server|wasm     exits with 77 (skipped) without that engine
 """
 from __future__ import annotations
 
@@ -11,11 +8,10 @@ import os
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
 
 from browser import Browser
-from playgrounds import Keys, playground, served, visit, wait
+from playgrounds import Keys, served, visit, wait
 
 ROOT = "#exercises"
 READY = f"{ROOT} .screen [data-pick]"
@@ -129,18 +125,10 @@ def check_own_file(browser: Browser, program: str) -> None:
             assert browser.text(f"{ROOT} h1") == title
 
 
-def main() -> None:
-    program, engine = sys.argv[1:]
-    with playground(program, engine) as address, Browser() as browser:
-        browser.size(1366, 768, reduced_motion=True)
-        check_first_exercise(browser, program, address)
-        check_solution_on_a_phone(browser)
-        check_lesson_list(browser, address)
-        if engine == "server":
-            check_own_file(browser, program)
-        assert not (messages := browser.console_messages()), messages
-    print("The exercises and the list of lessons work in the playground.")
-
-
-if __name__ == "__main__":
-    main()
+def check_all(browser: Browser, program: str, engine: str, address: str) -> None:
+    browser.size(1366, 768, reduced_motion=True)
+    check_first_exercise(browser, program, address)
+    check_solution_on_a_phone(browser)
+    check_lesson_list(browser, address)
+    if engine == "server":
+        check_own_file(browser, program)

@@ -3,12 +3,12 @@ from __future__ import annotations
 
 import pathlib
 import re
-import time
 from collections.abc import Callable
 
 from selenium.webdriver.common.keys import Keys
 
 from browser import Browser
+from playgrounds import wait
 
 SELECTED_RUN = "#verdict .variant[aria-pressed=true]"
 CLOCK = ".playhead"
@@ -140,7 +140,7 @@ def check_interactions(browser: Browser, page: pathlib.Path) -> list[str]:
     if browser.run("return document.activeElement.textContent") != "acks-0":
         errors.append("the focus is lost when a run is chosen by key")
     errors += [f"without a name: {element}" for element in browser.run(FIND_UNNAMED)]
-    time.sleep(0.5)
+    wait(browser, "location.hash.startsWith('#1@')")
     fragment = browser.run("return location.hash").lstrip("#")
     for link, selector in (("all@12", ".run + .run + .run figure"), ("card", "#card[open]")):
         browser.open(page, link)

@@ -1,10 +1,7 @@
-#!/usr/bin/python3
 """Tests the simulator of the playground and of live reports, in a real browser.
 
 The playground's lessons must have the same fingerprints as the program. An invalid scenario must get the messages of
 `check`. Settings, edits and fixes must change one scenario.
-
-Usage: live.py PROGRAM server|wasm     exits with 77 (skipped) without that engine
 """
 from __future__ import annotations
 
@@ -12,7 +9,6 @@ import json
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
 
 from browser import Browser
@@ -21,7 +17,7 @@ from playgrounds import (
     apply_action,
     change_settings,
     compared,
-    playground,
+    sample,
     served,
     shown_fingerprints,
     visit,
@@ -70,7 +66,7 @@ def set_editor_text(browser: Browser, text: str) -> None:
 
 def check_lessons(browser: Browser, program: Program, address: str) -> list[str]:
     errors = []
-    for name in LESSONS:
+    for name in sample(LESSONS, 10):
         visit(browser, f"{address}#~{name}")
         if shown_fingerprints(browser) != (expected := program.fingerprints(name)):
             errors.append(f"{name}: {shown_fingerprints(browser)} in the page, {expected} by the program")
@@ -246,25 +242,19 @@ def check_reruns(browser: Browser, program: Program, page: str) -> list[str]:
     return errors + browser.console_messages()
 
 
-def main() -> int:
-    engine = sys.argv[2]
-    program = Program(str(pathlib.Path(sys.argv[1]).absolute()))
-    with playground(program.path, engine) as address, tempfile.TemporaryDirectory() as folder, Browser() as browser:
+def check_all(browser: Browser, path: str, engine: str, address: str) -> None:
+    program = Program(path)
+    browser.size(1366, 768, reduced_motion=True)
+    errors = check_lessons(browser, program, address) + check_searches(browser, program, address)
+    for check in sample([check_course, check_course_size, check_bookmark, check_missed_questions], 4):
+        errors += check(browser, address)
+    with tempfile.TemporaryDirectory() as folder:
         result = pathlib.Path(folder) / "result"
-        subprocess.run([program.path, "run", FLAGSHIP, "--quiet", "--out", str(result)],
-                       check=True, capture_output=True)
-        errors = check_lessons(browser, program, address) + check_searches(browser, program, address)
-        errors += check_course(browser, address) + check_course_size(browser, address)
-        errors += check_bookmark(browser, address) + check_missed_questions(browser, address)
+        subprocess.run([path, "run", FLAGSHIP, "--quiet", "--out", str(result)], check=True, capture_output=True)
         if engine == "server":
-            with served(program.path, str(result)) as report:
+            with served(path, str(result)) as report:
                 errors += check_reruns(browser, program, report)
         else:
-            subprocess.run([program.path, "report", str(result), "--live"], check=True, capture_output=True)
+            subprocess.run([path, "report", str(result), "--live"], check=True, capture_output=True)
             errors += check_reruns(browser, program, (result / "report.html").as_uri())
-    print(*errors, f"{len(LESSONS)} lessons run in the page, {len(errors)} errors", sep="\n")
-    return 1 if errors else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    assert not errors, "\n".join(errors)

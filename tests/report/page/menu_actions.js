@@ -1,5 +1,6 @@
 // Runs every action and setting that the menu offers, for one machine of each kind and state.
 // Each action must be valid and have its effect. A timeline entry must not change the run before its time.
+// With KAFKASIM_QUICK, it checks all menus, and runs a sample of their entries.
 // Usage: node menu_actions.js PROGRAM
 const assert = require("assert/strict");
 const { spawnSync } = require("child_process");
@@ -9,6 +10,7 @@ const path = require("path");
 
 const APP = path.join(__dirname, "../../../sim/present/page/app");
 const CLICK_SECONDS = 4;
+const ONE_IN = process.env.KAFKASIM_QUICK ? 10 : 1;
 const HEADER = `name: menu
 start: warm
 duration: 8s
@@ -95,6 +97,9 @@ const SETTING_CASES = [
   },
 ];
 
+let entriesSeen = 0;
+const runsEntry = () => entriesSeen++ % ONE_IN === 0;
+
 /** Node treats the files of the report as modules only below a package.json that says so. */
 async function loadModules(folder) {
   fs.cpSync(APP, path.join(folder, "app"), { recursive: true });
@@ -165,6 +170,7 @@ function checkCase(app, folder, tested, { name, text, faults = [], offers, t: cl
       const sort = [action.key, target.kind, machine.replace(/\d+$/, ""), state].join();
       if (tested.has(sort) && (t === CLICK_SECONDS || !(target.name in offers))) continue;
       tested.add(sort);
+      if (!runsEntry()) continue;
       const changed = simulate(folder, text, [...entries, action.entry], shortRun);
       assert.ok(hasEffect(app, action, target, run, changed, t), `${label} has no effect`);
       assert.deepEqual(historyBefore(changed, t), historyBefore(run, t), `${label} changes the past`);
@@ -182,13 +188,14 @@ function checkSettings(app, folder, { text, offers }) {
     const { settings } = app.settingsOf(run, { kind, name });
     assert.equal(settings.map(setting => setting.key).join(" "), keys, part);
     for (const { key, choices } of settings) {
-      for (const { text: choice, change } of choices.filter(other => !other.isCurrent)) {
+      for (const { text: choice, change } of choices.filter(other => !other.isCurrent && runsEntry())) {
         const changed = app.settingsOf(simulate(folder, text, [], [...change.edits, ...shortRun]), { kind, name });
         const current = changed.settings.find(other => other.key === key).choices.find(other => other.isCurrent);
         assert.equal(current.text, choice, change.label);
       }
     }
-    for (const { edits } of app.additionsOf(run, { kind, name })) simulate(folder, text, [], [...edits, ...shortRun]);
+    for (const { edits } of app.additionsOf(run, { kind, name }).filter(runsEntry))
+      simulate(folder, text, [], [...edits, ...shortRun]);
   }
 }
 
@@ -199,7 +206,7 @@ async function main() {
     const tested = new Set();
     for (const testCase of CASES) checkCase(app, folder, tested, testCase);
     for (const testCase of SETTING_CASES) checkSettings(app, folder, testCase);
-    console.log(`${tested.size} actions have their effect`);
+    console.log(`${Math.ceil(entriesSeen / ONE_IN)} of ${entriesSeen} entries were run, and have their effect`);
   } finally {
     fs.rmSync(folder, { recursive: true });
   }

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import pathlib
 import re
 import resource
@@ -10,12 +11,16 @@ import sys
 import time
 from collections.abc import Iterator
 
-from browser import Browser, webdriver
+from browser import WAIT_SECONDS, Browser, webdriver
 
 Keys = webdriver.Keys  # browser.py skips the test if Selenium is missing
 SKIPPED = 77
-WAIT_SECONDS = 60
 WEB_PLAYGROUND = pathlib.Path(__file__).resolve().parents[3] / "build" / "web" / "live" / "kafkasim-playground.html"
+
+
+def sample(rows: list, one_in: int) -> list:
+    """All rows, or with KAFKASIM_QUICK a part of them."""
+    return rows[:: one_in if os.environ.get("KAFKASIM_QUICK") else 1]
 
 
 def skip(reason: str) -> None:

@@ -102,6 +102,7 @@ def text_of(page, index):
 
 
 @pytest.mark.parametrize(("scenario", "variant", "step", "present", "absent"), FACTS)
+@pytest.mark.sampled(4)
 def test_facts(scenario, variant, step, present, absent):
     text = text_of(page_of(scenario, variant), step)
     assert [pattern for pattern in present if not re.search(pattern, text)] == [], text

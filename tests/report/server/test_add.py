@@ -51,6 +51,7 @@ def new_text(answer):
 
 @pytest.mark.parametrize("line_end", ["\n", "\r\n"])
 @pytest.mark.parametrize("case", EDITS)
+@pytest.mark.sampled(6)
 def test_inserts_the_entry(server, case, line_end):
     variant, marked = EDITS[case]
     marked = marked.replace("HEAD", SCENARIO).replace("OLD", FREEZE).replace("NEW", ENTRY).replace("\n", line_end)
@@ -86,6 +87,7 @@ def events_before(seconds, text, folder):
     "action",
     ["crash: broker 1", "shutdown: broker 1", "freeze: broker 2", "isolate: broker 1", "join: billing"],
 )
+@pytest.mark.sampled(3)
 def test_the_run_before_the_entry_stays_the_same(server, tmp_path, action):
     text = SCENARIO + "timeline: [{ at: 1s..2s, freeze: broker 2, for: 1s..2s }]\n"
     answer = server.ask(text, add=[f"{{ at: 7s, {action} }}"])

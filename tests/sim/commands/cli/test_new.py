@@ -12,6 +12,7 @@ import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parents[4]
 PROGRAM = "kafkasim"
+LESSONS = sorted(file for file in ROOT.glob("scenarios/*/*.yaml") if file.parent.name != "reality")
 FAULT = re.compile(r"(?m)^  (?:# )?(- \{ at: .*)$")
 # Each fault of the starter scenario, with a condition that holds only if that fault has its effect.
 EFFECTS = {
@@ -64,13 +65,13 @@ def test_without_a_fault_the_group_reads_every_record() -> None:
     assert kafkasim("run", file.name, "--quiet").returncode == 0
 
 
-def test_each_copy_has_the_text_of_its_lesson_and_is_valid_elsewhere() -> None:
-    lessons = [file for file in ROOT.glob("scenarios/*/*.yaml") if file.parent.name != "reality"]
-    for lesson in lessons:
-        assert kafkasim("new", lesson.stem).returncode == 0
-        copy, original = (re.sub(r"\$schema=.*", "", file.read_text()) for file in (pathlib.Path(lesson.name), lesson))
-        assert copy == original
-    assert kafkasim("check", *(lesson.name for lesson in lessons)).returncode == 0
+@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.stem)
+@pytest.mark.sampled(30)
+def test_a_copy_has_the_text_of_its_lesson_and_is_valid_elsewhere(lesson: pathlib.Path) -> None:
+    assert kafkasim("new", lesson.stem).returncode == 0
+    copy, original = (re.sub(r"\$schema=.*", "", file.read_text()) for file in (pathlib.Path(lesson.name), lesson))
+    assert copy == original
+    assert kafkasim("check", lesson.name).returncode == 0
 
 
 @pytest.mark.parametrize("words", [["hot-kye"], ["mine.yaml"], ["-o", "absent/a.yaml"], ["-o", "."], ["-o", ""]])

@@ -53,6 +53,7 @@ def fingerprint(kafkasim, *words):
     ("broker.session.timeout.ms", "cluster.config.broker.session.timeout.ms", "4000"),
     ("kill.for", "timeline.kill.for", "1s"),
 ])
+@pytest.mark.sampled(4)
 def test_a_short_key_gives_the_run_of_its_path(kafkasim, short, path, value):
     assert (fingerprint(kafkasim, "s.yaml", "--set", f"{short}={value}")
             == fingerprint(kafkasim, "s.yaml", "--set", f"{path}={value}") != fingerprint(kafkasim, "s.yaml"))
@@ -82,6 +83,7 @@ def test_varied_values_combine_with_the_variants_of_the_file(kafkasim):
 
 
 @pytest.mark.parametrize("file", ["s.yaml", "v.yaml"])
+@pytest.mark.sampled(2)
 def test_a_result_directory_keeps_the_varied_values(kafkasim, tmp_path, file):
     first = fingerprints(kafkasim("run", file, "--vary", "rate=5/s,6/s", "--out", "out", "--json"))
     assert fingerprints(kafkasim("run", "out", "--json")) == first

@@ -236,6 +236,7 @@ def test_a_damaged_or_newer_file_stays(file, fields):
     ("5.1", [], "1.2"), ("5.1", ["5.1"], "1.2"), ("security", ["security"], "1.2"), ("1.1", ["1.1"], "1.2"),
     ("1.2", ["1.2"], "1.3"), ("5.1", ["5.1", "5.2"], "5.3"),
 ])
+@pytest.mark.sampled(3)
 def test_a_lookup_keeps_the_bookmark(step, answered, bookmark):
     Session("learn").enter([right("1.1")]).end()
     Session(f"learn {step}").enter([line for name in answered for line in (right(name), "")]).end()
@@ -280,6 +281,7 @@ def screens_of(step: str, rows: int) -> list[str]:
 
 
 @pytest.mark.parametrize(("step", "rows"), [*((step, 24) for step in STEPS), ("4.2", 10), ("4.2", 30)])
+@pytest.mark.sampled(6)
 def test_each_screen_of_a_step_fits_the_terminal_and_no_line_is_missing(step: str, rows: int) -> None:
     screens, printed = screens_of(step, rows), printed_step(step).split("\nnext: ")[0]
     for screen in screens:

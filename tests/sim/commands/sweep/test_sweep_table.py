@@ -125,6 +125,7 @@ def test_show_and_expect_accept_figures_and_get_the_warnings_of_run() -> None:
     assert line["measures"]["peak_committed_lag(billing)"] > 100
 
 
+@pytest.mark.soak
 def test_plot_draws_the_printed_figures_with_their_labels() -> None:
     kafkasim(f"sweep s.yaml {MEMBERS} --out out")
     first, others = kafkasim("plot out").stdout.splitlines()

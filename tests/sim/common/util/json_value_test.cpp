@@ -28,6 +28,14 @@ TEST_CASE("a name that is not UTF-8 is valid JSON and is read back unchanged", "
   }
 }
 
+TEST_CASE("one member of a JSON object is parsed without the others", "[scenario][json]") {
+  using Strings = std::vector<std::string>;
+  const std::string text = R"({"a":{"b":1},"c":"\",\"b\":2","b":[3,4],"d":5})";
+  CHECK(JsonValue::parse_with_only(text, "b").text() == R"({"b":[3,4]})");
+  CHECK(JsonValue::parse_with_only(text, "d").keys() == Strings{"d"});
+  CHECK(JsonValue::parse_with_only(text, "e").keys() == Strings{"a", "c", "b", "d"});
+}
+
 TEST_CASE("a JSON member outlives the value that it came from", "[scenario][json]") {
   const JsonValue member = JsonValue::parse(R"({"a": {"b": "c"}})")["a"];
   CHECK(member["b"].text() == "c");

@@ -179,7 +179,7 @@ void check_numbers(const std::shared_ptr<const Scenario>& scenario) {
 
 TEST_CASE("the pictures of a lesson have the peaks and totals of its summary", "[plot][table]") {
   for (const std::string& file : testing::shipped_scenarios())
-    if (!file.starts_with("reality/") && testing::runs_row(file, 40))
+    if (!file.starts_with("reality/") && testing::runs_row(file, 80))
       for (const auto& variant : testing::load(file)) check_numbers(variant);
 }
 

@@ -124,7 +124,7 @@ TEST_CASE("the time in a blocked send() is marked, and so are the records that f
   CHECK(waiting_at(run, failed, 29) == number_of(run.result["records"]["p"]["failed"]));
 }
 
-TEST_CASE("the latency has dots only if slow and fast records alternate", "[flow]") {
+TEST_CASE("the latency has dots only if slow and fast records alternate", "[flow][soak]") {
   struct Row {
     const char *key, *timeline;
     bool has_dots;
@@ -154,7 +154,7 @@ TEST_CASE("the lag has the figure and the axis of the waiting records, and not o
   CHECK(chart.panels.back().curves.empty());
 }
 
-TEST_CASE("a line of the lag has no records that wait in the producer", "[flow]") {
+TEST_CASE("a line of the lag has no records that wait in the producer", "[flow][soak]") {
   const std::vector<RunData> runs = record("acks: all", "{ at: 10s, freeze: broker 3, for: 5s }", "1..3");
   REQUIRE(waiting_at(runs[0], in_producer, 14) > 350);
   const Chart chart = slide_chart(runs, {.plots = {"waiting"}});
@@ -167,7 +167,7 @@ TEST_CASE("a new coordinator that loads the offsets does not start a gap of its 
   for (const Mark& gap : group_of(run).lag_gaps) CHECK(gap.label != "no committed offset");
 }
 
-TEST_CASE("several seeds are aligned at their fault", "[flow]") {
+TEST_CASE("several seeds are aligned at their fault", "[flow][soak]") {
   const std::vector<RunData> runs = record("acks: all", "{ at: 5s..20s, freeze: broker 3, for: 4s }", "1..5");
   const double fault = runs[0].marks.at(0).begin;
   const Chart chart = slide_chart(runs, {.plots = {"end-to-end"}});
@@ -186,7 +186,7 @@ TEST_CASE("a gap in the consumer lag has a label or a note at any width", "[flow
   }
 }
 
-TEST_CASE("only the longest partition pause has a bar", "[flow]") {
+TEST_CASE("only the longest partition pause has a bar", "[flow][soak]") {
   const EventLane lane =
       longest_pause_lane(record("", "{ at: 2s, crash: g, for: 1s }, { at: 15s, crash: g, for: 9s }").at(0));
   REQUIRE(lane.events.size() == 1);
@@ -195,7 +195,7 @@ TEST_CASE("only the longest partition pause has a bar", "[flow]") {
   CHECK(longest_pause_lane(record("", "").at(0)).events.empty());
 }
 
-TEST_CASE("several seeds give one line, and a band that reaches the worst seed", "[flow]") {
+TEST_CASE("several seeds give one line, and a band that reaches the worst seed", "[flow][soak]") {
   const std::vector<RunData> runs = record("acks: all", "{ at: 10s, crash: broker 1 }", "1..3");
   double worst = 0, band = 0;
   for (const RunData& run : runs) worst = std::max(worst, group_of(run).max);

@@ -78,7 +78,7 @@ timeline: [{ at: 10s, join: g }]
 
 }  // namespace
 
-TEST_CASE("the picture of the order marks the step that breaks it", "[plot]") {
+TEST_CASE("the picture of the order marks the step that breaks it", "[plot][soak]") {
   const Recorded small{R"(
 topics: { t: { partitions: 2 } }
 producers: { p: { topic: t, config: { linger.ms: 0 } } }

@@ -34,7 +34,7 @@ int colour_at(const Chart& chart, double time) {
 
 }  // namespace
 
-TEST_CASE("availability shows a write outage although all replicas are in the ISR", "[plot]") {
+TEST_CASE("availability shows a write outage although all replicas are in the ISR", "[plot][soak]") {
   for (const char* other : {"", "  q: { topic: t, rate: 20/s, config: { acks: 1 } }\n"})
     for (const char* fault : {"cut: broker 1, from: [broker 2, broker 3]", "cut: p, from: [broker 1]",
                               "freeze: broker 2", "slow_disk: broker 1, fsync: 5s"}) {
@@ -50,7 +50,7 @@ TEST_CASE("availability shows a write outage although all replicas are in the IS
     }
 }
 
-TEST_CASE("the worst partition, producer and group stay in the picture", "[plot]") {
+TEST_CASE("the worst partition, producer and group stay in the picture", "[plot][soak]") {
   std::string scenario = R"(name: s
 duration: 20s
 topics: { a: { partitions: 30 }, last: {} }

@@ -112,6 +112,7 @@ OUTCOMES = [
 
 
 @pytest.mark.parametrize(("timeline", "outcome", "reason", "keys"), OUTCOMES)
+@pytest.mark.sampled(4)
 def test_an_entry_has_one_outcome(timeline, outcome, reason, keys):
     write(timeline, **keys)
     result = run()
@@ -182,6 +183,7 @@ HIDDEN_HARM = [
 
 
 @pytest.mark.parametrize(("timeline", "line", "suggestion", "keys"), HIDDEN_HARM)
+@pytest.mark.sampled(4)
 def test_the_suggested_form_sees_the_harm(timeline, line, suggestion, keys):
     write(timeline, [line], **keys)
     assert [warning["suggestion"] for warning in run()["warnings"]] == [suggestion]

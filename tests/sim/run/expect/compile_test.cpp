@@ -60,7 +60,7 @@ TEST_CASE("arguments that fit", "[measure][compile]") {
     CHECK(mistake(line) == "");
 }
 
-TEST_CASE("no list of a whole topic can be compared with a value of another shape", "[measure][compile]") {
+TEST_CASE("no list of a whole topic can be compared with a value of another shape", "[measure][compile][soak]") {
   std::size_t lists = 0;
   for (const MetricTable& table : metric_tables())
     for (const Name& row : table.rows) {

@@ -69,6 +69,7 @@ def test_the_metric_of_each_row_has_its_value(kafkasim):
         name: line["value"] for name, line in shown["shown_values"].items()}
 
 
+@pytest.mark.soak
 def test_explain_and_why_accept_each_label_of_the_summary(kafkasim):
     for row in rows_of(kafkasim, SLOW):
         if row["in_summary"]:

@@ -15,6 +15,7 @@
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
 #include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim::import_test {
@@ -101,7 +102,7 @@ void check_table(const std::string& path) {
     CHECK(actual == expected);
     CHECK((imported_scenario.out + imported_scenario.err).find("hidden") == std::string::npos);
     CHECK(imported_scenario.code == (imported_scenario.out.empty() ? exit_code::usage : exit_code::holds));
-    if (!imported_scenario.out.empty()) check_that_it_runs(files, imported_scenario.out);
+    if (!imported_scenario.out.empty() && testing::runs_row(title, 8)) check_that_it_runs(files, imported_scenario.out);
   }
   if (test::rewrites_cases()) test::write_cases(path, cases);
 }
@@ -144,7 +145,7 @@ std::string as_variable(std::string name) {
 
 }  // namespace
 
-TEST_CASE("the files of other tools become valid scenarios without their secrets", "[import]") {
+TEST_CASE("the files of other tools become valid scenarios without their secrets", "[import][table]") {
   for (const auto& entry : fs::directory_iterator{test::source_path("tests/sim/scenario/import")})
     if (entry.path().extension() == ".txt") check_table(entry.path().string());
 }

@@ -277,6 +277,7 @@ FORMS = {
 
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize("name", [name for name in SAMPLES if not name.startswith(("2.8", "4.3"))])
+@pytest.mark.sampled(6)
 def test_a_common_form_gives_the_same_scenario(name, form):
     assert imported(FORMS[form](SAMPLES[name]))[0] == imported(SAMPLES[name])[0]
 
@@ -307,6 +308,7 @@ def damaged(first, second, draw):
 
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("KAFKASIM_PASTE_SEEDS", "200"))))
+@pytest.mark.sampled(10)
 def test_the_scenario_is_the_same_or_a_warning_names_the_line(seed):
     draw = random.Random(seed)
     sample = draw.choice(list(SAMPLES.values())).replace("[hidden]", SECRET)
@@ -320,6 +322,7 @@ def test_the_scenario_is_the_same_or_a_warning_names_the_line(seed):
 
 
 @pytest.mark.parametrize(("topics", "partitions"), [(420, 30), (6000, 1)])
+@pytest.mark.soak
 def test_a_large_cluster_gets_partition_counts(topics, partitions):
     lines = []
     for topic in range(topics):

@@ -1,6 +1,6 @@
 """Runs the scenario of every sample, without a fault and with each suggested one.
 
-The program must be on the PATH. With KAFKASIM_QUICK, about one fault in 24 runs.
+The program must be on the PATH. With KAFKASIM_QUICK, about one fault in 8 of the selected samples runs.
 """
 
 import json
@@ -106,6 +106,7 @@ def passed():
 
 
 @pytest.mark.parametrize("sample", all_samples())
+@pytest.mark.sampled(16)
 def test_a_sample_runs_and_recovers_from_each_fault(tmp_path, passed, sample):
     scenario, warning, commands = import_sample(tmp_path, sample)
     case = (scenario | {"name": ""}, warning, commands)
@@ -116,7 +117,7 @@ def test_a_sample_runs_and_recovers_from_each_fault(tmp_path, passed, sample):
     assert {name for name in troubled if name not in warning} == set()
     assert commands or troubled
     if commands and os.environ.get("KAFKASIM_QUICK"):
-        commands = commands[len(sample) % 24:][:1]
+        commands = commands[len(sample) % 8:][:1]
     for command in commands:
         faulty, warnings = results(tmp_path, *command)
         assert warnings <= known_warnings
