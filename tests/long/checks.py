@@ -183,7 +183,7 @@ ROTATION = [
     Check("kills", "a killed command leaves whole files",
           lambda seed: script("tests/commands/files/kills", PROGRAM, "--every", "24", "--seed", str(seed))),
     Check("variations", "all rows of a script of which tests/run takes a sample",
-          lambda seed: variations()[seed % len(variations())], statuses=(0, 77)),
+          lambda seed: seeded(seed, *variations()[seed % len(variations())]), statuses=(0, 77)),
     fuzzer("scenario"),
     Check("unit", "the unit tests that draw seeds or samples",
           lambda seed: unit_tests(4, seed, r"testing::(seeds|in_sample|further_seed)\(")),

@@ -1,7 +1,7 @@
 """No result depends on the text of a template. Both programs must be on the PATH.
 
 kafkasim_without_wording prints "<ID>" for each message. Apart from those texts, its output must equal that of kafkasim.
-With KAFKASIM_QUICK=1 the test takes a sample of the lessons, and otherwise all of them.
+With KAFKASIM_QUICK the test takes a fixed sample of the lessons. KAFKASIM_SEED adds one in 13, and no variable all.
 """
 
 import json
@@ -15,10 +15,13 @@ import pytest
 PROGRAMS = ("kafkasim", "kafkasim_without_wording")
 MESSAGE = re.compile(r"<[a-z][\w.-]*>")
 # The report divides the events into steps by the space that their sentences need. Each step selects its frames.
-LAYOUT = re.compile(r"/diagram/(steps|frames)$")
+# A cause omits the paragraph of a rule that has no text.
+LAYOUT = re.compile(r"/(diagram/(steps|frames)|causes/\d+/says)$")
 MAX_PAGE_BYTES = 400_000  # kMaxBytes in page_data.cpp
 CHAPTERS = pathlib.Path(__file__).resolve().parents[3] / "scenarios" / "chapters.txt"
 LESSONS = re.findall(r"^[\w-]+$", CHAPTERS.read_text(), re.MULTILINE)
+if "KAFKASIM_SEED" in os.environ:
+    LESSONS = LESSONS[int(os.environ["KAFKASIM_SEED"]) % 13 :: 13]
 SAMPLE = [
     "acks-and-a-leader-crash", "autocommit-crash-mid-batch", "F04-slower-than-max-poll-interval --variant as-it-comes",
     "counts-after-a-crash", "exactly-once-and-an-email", "zookeeper-is-unavailable", "librdkafka-retries",
@@ -61,7 +64,7 @@ def drop_limited_curves(worded, bare):
     """The texts count towards the size limit of a page. Its curves get fewer points if it would exceed that limit."""
     for name in filter(lambda name: name.endswith("page.json"), worded):
         pages = worded[name], bare[name]
-        curves = [{key: page.pop(key) for key in ("partitions", "groups", "producers")} for page in pages]
+        curves = [{key: page.pop(key, []) for key in ("partitions", "groups", "producers", "beside")} for page in pages]
         if max(map(size_of, pages)) + max(map(size_of, curves)) < 0.97 * MAX_PAGE_BYTES:
             for page, own in zip(pages, curves, strict=True):
                 page.update(own)
