@@ -35,7 +35,7 @@ expected_seconds() {
   case $1 in
     program) cpu=500 serial=115 ;;
     tests) cpu=240 serial=90 ;;
-    test_run) cpu=1000 serial=90 ;;
+    test_run) cpu=550 serial=90 ;;
   esac
   if [ "$1" != test_run ] && ! uses_clang; then cpu=$((cpu * 3 / 2)) serial=$((serial * 3 / 2)); fi
   shared=$((cpu * 21 / 20 / $(cores)))
