@@ -42,7 +42,8 @@ def steps(browser: Browser) -> list[tuple[str, Callable[[], object], str, str]]:
         return action
 
     return [
-        ("opens the run with the worst problem", lambda: None, SELECTED_RUN, "acks-0"),
+        ("keeps the run of the skipped question", lambda: None, SELECTED_RUN, "acks-1"),
+        ("the first run", lambda: browser.keys("1"), SELECTED_RUN, "acks-0"),
         ("the second run", lambda: browser.keys("2"), SELECTED_RUN, "acks-1"),
         ("two steps forward", lambda: browser.keys(Keys.ARROW_RIGHT * 2), STEP, "^3$"),
         ("screen reader announcement", lambda: None, ".screen-sentence[aria-live=polite]", "roker 1 crashes"),
