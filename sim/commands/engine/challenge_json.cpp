@@ -6,6 +6,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/record/result/table/measurements.hpp"
 #include "sim/run/figures/figure_comparison.hpp"
 #include "sim/scenario/model/challenge.hpp"
 
