@@ -58,7 +58,8 @@ JsonValue JsonValue::parse_with_only(std::string_view text, const std::string& k
   const std::string start = json_string(key) + ":";
   const char* const end = text.data() + text.size();
   for (const char* before = text.data(); before < end;) {
-    const std::string_view member{before + 1, end_of_member(before + 1, end)};
+    const char* const first = before + 1;
+    const std::string_view member{first, static_cast<std::size_t>(end_of_member(first, end) - first)};
     if (member.starts_with(start)) return parse("{" + std::string{member} + "}");
     before = member.data() + member.size();
   }
