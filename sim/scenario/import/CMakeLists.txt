@@ -5,7 +5,8 @@ kafkasim_module(import
     imported_nodes.cpp imported_release.cpp imported_users.cpp missing_parts.cpp properties_files.cpp
     scenario_repair.cpp scenario_size.cpp scenario_writer.cpp applications/applications.cpp applications/clients.cpp
     applications/properties.cpp applications/quarkus.cpp applications/spring_bindings.cpp
-    applications/spring_config.cpp applications/spring_kafka.cpp applications/spring_names.cpp
+    applications/spring_config.cpp applications/spring_kafka.cpp applications/spring_listeners.cpp
+    applications/spring_names.cpp
     applications/spring_profiles.cpp compose/compose.cpp compose/container.cpp compose/image_family.cpp
     compose/images.cpp compose/interpolation.cpp compose/project.cpp compose/shell.cpp compose/shell_syntax.cpp
     compose/shell_words.cpp compose/tools.cpp kubernetes/bitnami_chart.cpp kubernetes/confluent.cpp

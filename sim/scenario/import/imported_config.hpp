@@ -105,6 +105,8 @@ struct ImportedClient {
   std::vector<std::string> topics;        // empty if not specified; a topic that no file creates is added
   std::string commit;                     // the value of the scenario key `commit`; empty if not specified
   int instances = 1;                      // the producer's instances or the group's members
+  bool has_counted_instances = false;     // a tool, the group's leader or a deployment shows all `instances`
+  std::string dead_letter_topic;          // of `on.failure`; it is added if no file creates it
   std::vector<std::vector<std::string>> member_topics;  // by member, if they differ in any way; empty: all `topics`
   std::vector<std::pair<std::string, int>> assigned;    // the partitions of assign(); `topics` has their topics
   bool librdkafka = false;                // `config` has the names of librdkafka
@@ -142,6 +144,7 @@ struct ImportedRelease {
   std::string name;  // the value of the key `kafka`; empty for the default release
   Release number = kDefaultRelease;
   int zookeeper_servers = 0;  // 0 in KRaft mode
+  bool is_assumed = false;    // the files do not give the release of each broker
 };
 
 /// A name appears in one list only: that of its kind with the highest rank.

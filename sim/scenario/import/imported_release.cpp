@@ -126,10 +126,11 @@ ImportedRelease choose_release(const ImportedConfig& found, std::vector<std::str
   const bool has_unknown = std::any_of(versions.begin(), versions.end(), [](const std::string& version) {
     return !read_release(version).ok() && !read_release(series_of(version)).ok();
   });
+  release.is_assumed = versions.empty() || lacks_version || has_unknown;
   if (follows_clients)
     remarks.emplace_back(
         "The brokers are assumed to have the release in the pasted text. Set the key kafka to your release.");
-  else if (versions.empty() || lacks_version || has_unknown)
+  else if (release.is_assumed)
     remarks.push_back(
         std::string{"The release of "} + (versions.size() > (has_unknown ? 1U : 0U) ? "some nodes" : "Kafka") +
         " is not known from the files, so " + (release.name.empty() ? std::string{kDefaultSeries} : release.name) +

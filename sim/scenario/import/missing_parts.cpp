@@ -133,8 +133,10 @@ class PartCompleter {
     for (const auto* clients : {&imported_.producers, &imported_.consumers})
       for (const ImportedClient& client : *clients)
         for (const std::string& topic : client.topics) add_topic(topic, false);
-    for (const ImportedClient& client : imported_.consumers)
+    for (const ImportedClient& client : imported_.consumers) {
       if (client.keys.contains("pattern")) add_topic_of_pattern(client.keys.at("pattern"));
+      if (!client.dead_letter_topic.empty()) add_topic(client.dead_letter_topic, false);
+    }
     if (imported_.topics.size() > created)
       remark(std::string{"A topic that no file creates has the default partitions, replicas and settings of "} +
              (imported_.nodes.empty() ? "the simulator. Your brokers may have other defaults." : "the brokers."));

@@ -83,6 +83,7 @@ class ScenarioWriter {
     Node root = map_node();
     put_field(root, "name", text_node(name.empty() ? "imported" : printable_line(name)));
     if (!imported_.release.name.empty()) put_field(root, "kafka", text_node(imported_.release.name));
+    if (imported_.release.is_assumed) guesses_.push_back({{"kafka"}, "the release of your brokers"});
     put_field(root, "start", text_node("warm"));
     put_field(root, "duration", text_node("30s"));
     put_field(root, "cluster", cluster());
@@ -131,6 +132,8 @@ class ScenarioWriter {
     if (load.topics.empty()) return;
     remark("No producer writes to a topic of a group, so the producer example-load was added.");
     put_producer(producers, load);
+    for (const char* key : {"topic", "topics"})
+      guesses_.push_back({{"producers", producers.fields.back().key, key}, "the topics that get records"});
   }
 
   void state_load() {
@@ -359,6 +362,9 @@ class ScenarioWriter {
       remark("Several consumers have the group.id " + client.name + ". In the scenario, each has its own group.");
     put_field(consumers, name, std::move(node));
     put_profiles("consumers." + name, ".members", client);
+    if (!client.has_counted_instances && client.assigned.empty())
+      guesses_.push_back(client.instances > 1 ? Guess{{"consumers", name, "members"}, "add those of other instances"}
+                                              : Guess{{"consumers", name}, "add its members, if it has several"});
     guesses_.push_back({{"consumers", name, "process"}, "the time to process one record"});
     guesses_.push_back({{"consumers", name, "on.failure", "fail"}, "the records for which the listener throws"});
     if (client.topics.empty()) guesses_.push_back({{"consumers", name, "topics"}, "the topics that it reads"});

@@ -154,7 +154,7 @@ ImportedProfile profile_difference(const ImportedClient& base, const ImportedCli
                                  ? "false"
                                  : std::string{setting_in(release, *find_setting(section, name)).fallback};
   for (const auto& [key, value] : other.keys)
-    if (!base.keys.contains(key)) profile.keys[key] = value;
+    if (!base.keys.contains(key) || base.keys.at(key) != value) profile.keys[key] = value;
   for (const auto& [key, value] : base.keys)
     if (!other.keys.contains(key)) profile.keys[key] = key == "static" ? "false" : "0s";
   if (other.commit != base.commit) profile.keys["commit"] = other.commit.empty() ? "auto" : other.commit;
@@ -216,6 +216,7 @@ class ApplicationReader {
     for (auto* kind : {&clients.producers, &clients.consumers})
       for (auto& [key, client] : *kind) {
         client.instances = std::min(client.instances * std::clamp(containers, 1, 1'000), 1'000);
+        client.has_counted_instances = application_.environment != nullptr;
         if (client.cluster.bootstrap.empty())
           client.cluster.bootstrap = bootstrap_of(key, kind == &clients.producers, properties);
         if (containers > 1 && client.keys.contains("static"))
@@ -254,6 +255,11 @@ class ApplicationReader {
       if (client.topics != other.topics) omit("it changes a topic, but all variants have the same topics");
       if (client.config.contains("transactional.id") != other.config.contains("transactional.id")) {
         omit("it turns a producer's transactions on or off; import it with --profile");
+        continue;
+      }
+      if (client.dead_letter_topic != other.dead_letter_topic ||
+          client.keys.contains("on.failure/retries") != other.keys.contains("on.failure/retries")) {
+        omit("it changes a dead letter topic, or turns retries on or off; import it with --profile");
         continue;
       }
       ImportedProfile changes = profile_difference(client, other, section, imported_.release.number);

@@ -91,7 +91,7 @@ bool is_about_deployment(const std::string& name) {
 std::string reason_to_omit(const std::string& name) {
   if (name.starts_with("springkafkaretry") ||
       contains_any(name, {"failurestrategy", "deadletter", "dlq", "delayedretry"}))
-    return "no record fails in the scenario; describe failures and retries with on.failure";
+    return "not imported; describe failures and retries with on.failure";
   if (manages_topics(name)) return "the topics that the application's code defines are not imported";
   for (const std::string_view prefix : {"springkafka", "springcloud", "mpmessaging", "quarkus", "kafkastreams"})
     if (name.starts_with(prefix) && !is_own_property(name)) return "not modelled";

@@ -1,6 +1,7 @@
 // Imports the bindings of Spring Cloud Stream's Kafka binder. Each binding is one client.
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/applications/clients.hpp"
+#include "sim/scenario/import/applications/spring_listeners.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -92,6 +93,38 @@ struct StreamBinding {
     return client;
   }
 
+  void read_number(const std::string& key, int& number) const {
+    constexpr int kLargest = 1'000'000;
+    AppProperty* const property = common(key);
+    if (property == nullptr) return;
+    const auto text = properties.take(*property);
+    if (!text) return omit_undetermined_property(*property, imported);
+    if (const int parsed = parse_count(*text, kLargest); parsed > 0)
+      number = parsed;
+    else
+      omit_property(*property, "not a number from 1 to 1,000,000", imported);
+  }
+
+  // Returns "" if the binding has none. Its properties stay unread, and so are listed, if the name is not certain.
+  std::string dead_letter_topic(const ImportedClient& client) const {
+    AppProperty* const own_name = extended("consumer.dlqname");
+    if (common("group") == nullptr || client.topics.empty() || (own_name == nullptr && client.topics.size() > 1))
+      return "";
+    if (letters_of(properties.take_text(extended("consumer.enabledlq"), imported)) != "true") return "";
+    const std::string topic = properties.take_text(own_name, imported);
+    return topic.empty() ? "error." + client.topics.front() + "." + client.name : topic;
+  }
+
+  BindingRetries retries(const ImportedClient& client) const {
+    BindingRetries found;
+    read_number("consumer.maxattempts", found.attempts);
+    read_number("consumer.backoffinitialinterval", found.first_backoff_ms);
+    read_number("consumer.backoffmaxinterval", found.longest_backoff_ms);
+    found.takes_batches = letters_of(properties.take_text(common("consumer.batchmode"), imported)) == "true";
+    found.dead_letter_topic = dead_letter_topic(client);
+    return found;
+  }
+
   ImportedClient consumer(ClientDraft draft) const {
     configure(draft);
     draft.set("group.id", common("group"));
@@ -103,8 +136,10 @@ struct StreamBinding {
     client.topics = topics();
     client.cluster.bootstrap = bootstrap();
     client.instances = take_concurrency(common("consumer.concurrency"), properties, imported);
-    const bool takes_batches = letters_of(properties.take_text(common("consumer.batchmode"), imported)) == "true";
-    apply_container(client, extended("consumer.ackmode"), takes_batches, properties, imported);
+    const BindingRetries handling = retries(client);
+    apply_container(client, extended("consumer.ackmode"), handling.takes_batches, properties, imported);
+    add_binding_retries(client, handling, imported);
+    client.dead_letter_topic = handling.dead_letter_topic;
     return client;
   }
 };

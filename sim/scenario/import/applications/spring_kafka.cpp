@@ -1,6 +1,7 @@
 // Imports the clients that Spring Boot configures from spring.kafka.*, with the behaviour of the listener container.
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/applications/clients.hpp"
+#include "sim/scenario/import/applications/spring_listeners.hpp"
 #include "sim/scenario/import/applications/spring_names.hpp"
 
 namespace kafkasim::sim {
@@ -51,20 +52,6 @@ ImportedClient template_producer(const ClientDraft& draft, AppProperties& proper
   return producer;
 }
 
-// Spring's DefaultErrorHandler tries a record ten times without a pause, and then logs and skips it.
-void add_default_error_handler(ImportedClient& consumer, bool takes_batches, ImportedConfig& imported) {
-  consumer.keys.insert({{"on.failure/fail", "0.1%"},
-                        {"on.failure/retries", "9"},
-                        {"on.failure/backoff", "0s"},
-                        {"on.failure/then", "skip"}});
-  imported.remark(
-      "on.failure is Spring's default error handler: it retries a record nine times, and then skips it. If your code "
-      "has another handler, change `then`, for example to dead_letter(TOPIC). If the listener never throws, remove "
-      "on.failure.");
-  if (takes_batches)
-    imported.remark("For a batch listener, Spring skips the whole batch. The scenario skips a record.");
-}
-
 ImportedClient listener_group(const ClientDraft& draft, AppProperties& properties, ImportedConfig& imported) {
   ImportedClient consumer = draft.finish();
   consumer.instances = take_concurrency(properties.find("spring.kafka.listener.concurrency"), properties, imported);
@@ -100,8 +87,7 @@ void apply_container(ImportedClient& consumer, AppProperty* ack_mode, bool takes
                   std::string{mode.starts_with("manual") ? "the listener's code decides" : "not modelled"} +
                       "; offsets are committed after each " + (each_record ? "record" : "poll"),
                   imported);
-  const std::string reset = setting_of(consumer, "auto.offset.reset");
-  if (reset.empty() || reset == "latest") consumer.keys["on.assigned"] = "commit";  // assignmentCommitOption
+  add_start_commit(consumer);
 }
 
 AppClients read_spring_clients(AppProperties& properties, ImportedConfig& imported) {

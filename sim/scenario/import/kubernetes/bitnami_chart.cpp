@@ -125,6 +125,7 @@ class BitnamiChart {
     if (!base_.version.empty()) return;
     for (const auto& [first_chart, version] : kChartReleases)
       if (chart_ >= first_chart) base_.version = version;
+    imported_.release.is_assumed = true;
     imported_.remark("The values name no version of Kafka, so " + base_.version + " is assumed.");
   }
 
@@ -312,6 +313,10 @@ class BitnamiChart {
       };
       ImportedTopic topic;
       topic.name = text_at(&entry, "name");
+      if (topic.name.empty()) {
+        imported_.omit("an entry of provisioning.topics", "it has no key `name`, so the chart cannot create it");
+        continue;
+      }
       topic.partitions = number("partitions", "numPartitions");
       topic.replicas = number("replicationFactor", "replicationFactor");
       topic.cluster.name = base_.cluster;

@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::string_view kHelmOptionsWithValue =
     "--set* -f --values --version --repo -n --namespace --timeout --kube-* --kubeconfig --description -o --output "
-    "--username --password --post-renderer* --name-template --history-max --*-file -l --labels -s --show-only";
+    "--username --password --post-renderer* --name-template --history-max --*-file -l --labels -s --show-only "
+    "--name";
 constexpr int kHighestHelmIndex = 999;
 
 Node empty_helm_value(Node::Kind kind) {

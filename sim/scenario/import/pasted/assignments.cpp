@@ -97,23 +97,36 @@ std::string note_client(const Statement& statement, const std::string& origin, G
   const std::string name = value_in(statement.fields, "client"), instance = value_in(statement.fields, "instance");
   if (!instance.empty()) group.static_members.insert(origin + " " + name);
   if (instance.empty() && statement.fields.contains("instance")) group.has_dynamic_client = true;
+  const std::string kind = value_in(statement.fields, "kind");
+  if (has_part(kind, kShareConsumer)) group.is_share = true;
+  if (has_part(kind, kNewConsumer)) group.has_new_protocol = true;
+  if (has_part(kind, kSpringContainer)) group.has_spring_container = true;
+  if (has_part(kind, kSpringBinder)) group.has_spring_binder = true;
   return name.empty() ? "" : origin + " " + name;
 }
 
-// The consumer names an instance id only if it has one.
 void read_log_context(std::string_view text, Statement& statement) {
+  std::string& kind = statement.fields["kind"];
+  if (has_part(text, "[ShareConsumer ")) kind += kShareConsumer;
+  if (has_part(text, "AsyncKafkaConsumer")) kind += kNewConsumer;
+  if (has_any(text, "-C-1]|ListenerContainer|ChannelBinder")) kind += kSpringContainer;
+  if (has_any(text, "ChannelBinder|[container-0-C-1]|.container-0-C-1]")) kind += kSpringBinder;
   if (!has_part(text, "clientId=")) return;
+  // The consumer names an instance id only if it has one.
   statement.fields["client"] = value_after(text, "clientId=", ",]");
   statement.fields["instance"] = value_after(text, "instanceId=", ",]");
 }
 
 std::optional<Statement> logged_assignment(std::string_view text) {
-  if (text.starts_with('#') || !has_any(text, "artition|assign|revoked|Member:|[thrd:")) return std::nullopt;
+  if (text.starts_with('#') || !has_any(text, "artition|assign|revoked|Member:|[thrd:|protocol='")) return std::nullopt;
   Statement statement;
   statement.kind = Kind::assignment;
   if (Cursor cursor{text}; cursor.take("Member: %") && cursor.at_end()) return statement;
   const bool is_heading = has_any(text, "Updating assignment with|Reconciling assignment with");
-  if (!read_partitions(text, statement) && !is_heading) return std::nullopt;
+  // Kafka Connect's workers log the same line with another prefix.
+  const bool names_assignor = has_part(after(after(text, "[Consumer "), "] Successfully "), "protocol='");
+  if (!read_partitions(text, statement) && !is_heading && !names_assignor) return std::nullopt;
+  if (names_assignor) statement.fields["protocol"] = value_after(text, "protocol='", "'");
   statement.name = logged_group(text);
   read_log_context(text, statement);
   // Spring names the thread of each consumer, as in "[ntainer#0-1-C-1]".
@@ -146,6 +159,8 @@ void collect_assignment(const Statement& statement, const std::string& group_nam
   if (!client.empty()) group.logged_clients.insert(client);
   if (!field("library").empty()) group.client_ids.insert(field("library"));
   if (!field("assignor").empty()) group.likely_assignor = field("assignor");
+  // The default list of assignors also selects `range`.
+  if (!field("protocol").empty() && field("protocol") != "range") group.assignor = field("protocol");
   if (is_of_whole_group) group.assigned_members = id_in(field("members"));
 }
 

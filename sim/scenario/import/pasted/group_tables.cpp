@@ -130,7 +130,7 @@ void note_member_id(const Settings& cells, Group& group) {
   Cursor rest{after(id, client)};
   const bool is_numbered = !client.empty() && rest.take("-#") && rest.rest().size() == kUuid;
   if (cells.contains("GROUP-INSTANCE-ID") || (has_uuid && (differs || is_numbered))) group.static_members.insert(id);
-  group.has_new_ids = group.has_new_ids || (differs && id.size() == kBase64);
+  group.has_new_protocol = group.has_new_protocol || (differs && id.size() == kBase64);
 }
 
 }  // namespace
@@ -179,12 +179,13 @@ Kind read_table_row(Cursor& cursor, const Preceding& preceding, Statement& state
   return Kind::unread;
 }
 
-std::string collect_row(const Settings& cells, const std::string& group_name, int table, Text& found) {
+std::string collect_row(const Settings& cells, const std::string& group_name, int table, bool is_share, Text& found) {
   const auto cell = [&](const char* column) { return value_in(cells, column); };
   const std::string name = cells.contains("GROUP") ? cell("GROUP") : group_name;
   std::string warning = name.empty() ? "the table does not name its group; paste the command, too" : "";
   if (has_any(name, " |:")) warning = "all text before the second column is read as the name of the group";
   Group& group = found.groups[name];
+  group.is_share = group.is_share || is_share;
   const std::string member = cell("CONSUMER-ID") + cell("OWNER");
   const bool has_member = !member.empty() && member != "none";
   if (has_member) {

@@ -31,8 +31,8 @@ constexpr std::string_view kOutputMarks =
     "Subscribed to|Subscribing to|Assigned to partition|Kafka version|#MEMBERS|#PARTITIONS|Assignor]";
 constexpr std::string_view kConsumerBanner = "(KIP-848)|to try it out|See https:";
 constexpr std::string_view kRoutineLines =
-    "at %(|at %$|at %/|Caused by:|... # more|Note: This will|Created topic|Completed updating|Defaulted container|"
-    "SLF4J|Picked up|{code|{noformat}|<details>|</details>";
+    "at %(|at %$|at %/|at %<init>|at %<clinit>|Caused by:|... # more|... # common frames omitted|Note: This will|"
+    "Created topic|Completed updating|Defaulted container|SLF4J|Picked up|{code|{noformat}|<details>|</details>";
 
 std::string without_markup(std::string_view line) {
   constexpr std::size_t kNumberWidth = 6;  // of `cat -n`
@@ -198,7 +198,9 @@ bool has_prompt(std::string_view text) {
 bool is_command(std::string_view text) {
   if (has_prompt(text) || text.starts_with("cat ") || text.starts_with("grep ")) return true;
   return has_any(text, " -| \\") && !has_any(text, kLogLevels) &&
-         has_any(text, "kafka-topics|kafka-configs|kafka-consumer-groups|kcat |kafkacat |docker |kubectl ");
+         has_any(text,
+                 "kafka-topics|kafka-configs|kafka-consumer-groups|kafka-share-groups|"
+                 "kcat |kafkacat |docker |kubectl ");
 }
 
 bool is_noise(std::string_view text) {

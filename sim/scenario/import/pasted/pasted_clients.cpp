@@ -1,8 +1,10 @@
 // Imports the clients that logs and kafka-consumer-groups show.
 #include <algorithm>
 #include <span>
+#include <utility>
 
 #include "sim/common/util/strings.hpp"
+#include "sim/scenario/import/applications/spring_listeners.hpp"
 #include "sim/scenario/import/cluster_plan.hpp"
 #include "sim/scenario/import/pasted/group_members.hpp"
 #include "sim/scenario/import/pasted/pasted_import.hpp"
@@ -42,6 +44,13 @@ bool is_logged_again(const LogBlock& block, std::span<const LogBlock> later) {
   return false;
 }
 
+// Moves the settings that only a share consumer has. ImportedConfig accepts only those of other consumers.
+void set_share_settings(ImportedClient& client, Settings& settings) {
+  client.keys["share"] = "true";
+  for (const char* name : {"share.acknowledgement.mode", "share.acquire.mode"})
+    if (auto setting = settings.extract(name)) client.config.insert(std::move(setting));
+}
+
 class ClientImport {
  public:
   explicit ClientImport(ImportedConfig& imported) : imported_{imported} {}
@@ -62,6 +71,7 @@ class ClientImport {
   struct Logged {
     Settings settings;  // of the first block
     std::set<std::string> instances;
+    bool commits_automatically = false;  // `settings` lacks this default
   };
 
   // Producers with different settings are different clients.
@@ -89,7 +99,9 @@ class ClientImport {
     ImportedClient& client = entry_named(consumes ? imported_.consumers : imported_.producers, name);
     if (logged.instances.empty()) {
       logged.settings = shared;
+      logged.commits_automatically = value_in(block.config, "enable.auto.commit") == "true";
       client.config.clear();
+      if (block.is_share) set_share_settings(client, settings);
       client.librdkafka = false;
       replace_settings(block.section, settings, client.config, imported_);
       if (!value_in(block.config, "group.instance.id").empty()) client.keys["static"] = "true";
@@ -102,20 +114,39 @@ class ClientImport {
   }
 
   void add_group(const std::string& name, const Group& group) {
+    const std::size_t described = imported_.consumers.size();
     ImportedClient& client = entry_named(imported_.consumers, name);
+    if (imported_.consumers.size() > described)
+      imported_.remark("A group whose settings the text does not show gets the client's defaults.");
+    if (group.is_share) client.keys["share"] = "true";
+    if (group.has_spring_container && !group.is_share) add_spring_container(client, group);
     if (!group.patterns.empty()) set_pattern(client, group);
     if (!group.topics.empty() && !client.keys.contains("pattern"))
       client.topics.assign(group.topics.begin(), group.topics.end());
     if (!group.manual_partitions.empty() && assign_partitions(client, group)) return;
     const int members = count_members(client, group);
     if (members > 0) client.instances = members;
+    if (group.member_count > 0 || !group.members.empty() || group.assigned_members > 0)
+      client.has_counted_instances = true;
     if (members == 0 && group.has_offsets)
       imported_.remark("The text shows no active member of the group" + (name.empty() ? "" : " " + name) +
                        ". In the scenario, it runs.");
     if (group.has_lag)
       imported_.remark("The consumer lag is not imported, because the scenario starts with empty topics.");
-    if (!groups_.contains(name)) set_protocol(client, group);
+    if (!groups_.contains(name) && !group.is_share) set_protocol(client, group);
     import_members(group, client, imported_);
+  }
+
+  // The container turns automatic commits off unless the application asks for them.
+  void add_spring_container(ImportedClient& client, const Group& group) {
+    if (client.keys.contains("on.failure/then")) return;  // the application's files have said more
+    if (!groups_.contains(client.name) || !groups_.at(client.name).commits_automatically)
+      client.config.try_emplace("enable.auto.commit", "false");
+    if (value_in(client.config, "enable.auto.commit") == "false") add_start_commit(client);
+    if (group.has_spring_binder)
+      add_binding_retries(client, {}, imported_);
+    else
+      add_default_error_handler(client, false, imported_);
   }
 
   // A scenario has one pattern for the group, so it must also match the topics that some members name.
@@ -152,10 +183,10 @@ class ClientImport {
   void set_protocol(ImportedClient& client, const Group& group) {
     const std::string& name = client.name;
     if (client.config.empty()) set_library(client, group);
-    if (group.has_new_ids) {
+    if (group.has_new_protocol) {
       set_assignor(client, "uniform");
       if (group.assignor == "range") client.config["group.remote.assignor"] = "range";
-      return imported_.remark("The member ids show that the group " + name + " uses the consumer protocol.");
+      return imported_.remark("The text shows that the group " + name + " uses the consumer protocol.");
     }
     if (!group.assignor.empty()) set_assignor(client, group.assignor);
     if (!group.assignor.empty() || group.likely_assignor.empty() ||

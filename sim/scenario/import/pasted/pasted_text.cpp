@@ -119,7 +119,8 @@ class Collector {
         table_ = statement.first_line;
         return kUsed;
       case Kind::table_row:
-        return collect_row(statement.fields, under_.group.empty() ? option("--group") : under_.group, table_, found_);
+        return collect_row(statement.fields, under_.group.empty() ? option("--group") : under_.group, table_,
+                           has_part(under_.command, "kafka-share-groups"), found_);
       case Kind::group_notice:
         under_.group = statement.name;
         under_.has_table = false;
@@ -259,7 +260,8 @@ class Collector {
     under_ = {};
     if (statement.name == "Kafka") begin_block(Section::broker, statement);
     if (statement.name == "Producer") begin_block(Section::producer, statement);
-    if (statement.name == "Consumer") begin_block(Section::consumer, statement);
+    if (statement.name == "Consumer" || statement.name == "ShareConsumer") begin_block(Section::consumer, statement);
+    if (statement.name == "ShareConsumer") found_.blocks.back().is_share = true;
     under_.is_foreign = !under_.in_block;
     return under_.is_foreign ? kForeignBlock : kUsed;
   }

@@ -53,7 +53,9 @@ struct Group {
   std::string likely_assignor;           // the usual one for the rebalance protocol in the log
   bool has_offsets = false, has_lag = false;
   bool has_dynamic_client = false;  // in a log
-  bool has_new_ids = false;         // the member ids are those of the consumer protocol
+  bool has_new_protocol = false;    // the member ids or the log lines are those of the consumer protocol
+  bool is_share = false;
+  bool has_spring_container = false, has_spring_binder = false;  // a binder also has a container
 };
 
 /// The settings below a line such as `ProducerConfig values:`.
@@ -62,6 +64,7 @@ struct LogBlock {
   Settings config;      // with the defaults; null is ""
   std::string version;  // of a broker
   std::string origin;   // the file and the container
+  bool is_share = false;
 };
 
 inline constexpr int kUnknownBroker = -1;
@@ -106,7 +109,7 @@ std::optional<Statement> topic_without_name(Statements statements);
 /// `owned` gets the partitions, too.
 bool note_assignment(std::string_view text, Group& group, Text& found, std::set<std::string>& owned);
 
-/// Notes whether the client of a log line is a static member. Returns its key, or "" if the line does not name it.
+/// Notes what read_log_context() has found. Returns the key of the client, or "" if the line does not name it.
 std::string note_client(const Statement& statement, const std::string& origin, Group& group);
 
 /// Adds a line in which a consumer names its topics, its pattern or its partitions. Returns a warning or kUsed.
@@ -117,6 +120,8 @@ void collect_assignment(const Statement& statement, const std::string& group_nam
                         Text& found);
 
 /// Adds a row of kafka-consumer-groups. `table` counts the tables. Returns a warning, or "".
-[[nodiscard]] std::string collect_row(const Settings& cells, const std::string& group_name, int table, Text& found);
+/// With `is_share`, the row is one of kafka-share-groups.
+[[nodiscard]] std::string collect_row(const Settings& cells, const std::string& group_name, int table, bool is_share,
+                                      Text& found);
 
 }  // namespace kafkasim::sim::pasted

@@ -219,7 +219,7 @@ constexpr std::pair<std::string_view, std::string_view> kFirstWords[] = {
     {"TOPIC PARTITION", " "},
     {"Consumer group '", " "},
     {"Kafka version", ": #"},
-    {"Subscribed to ", "topic(s):|partition(s):|pattern:"},
+    {"Subscribed to ", "topic(s):|topics:|partition(s):|pattern:"},
     {"Subscribing to regular expression ", " "},
     {"Assigned to partition(s):", " "}};
 

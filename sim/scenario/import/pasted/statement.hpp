@@ -61,7 +61,13 @@ std::vector<std::size_t> statement_starts(std::string_view text);
 using Reader = Kind(Cursor& cursor, const Preceding& preceding, Statement& statement);
 Reader read_table_header, read_table_row, read_subscription_line;
 
-/// Sets the fields `client` and `instance` from the prefix that a Java consumer gives its log messages.
+/// The parts of the field `kind`.
+inline constexpr const char* kShareConsumer = "[share]";
+inline constexpr const char* kNewConsumer = "[consumer protocol]";
+inline constexpr const char* kSpringContainer = "[container]";
+inline constexpr const char* kSpringBinder = "[binder]";
+
+/// Sets the fields `client`, `instance` and `kind` from the thread, the logger and the prefix of a log line.
 void read_log_context(std::string_view text, Statement& statement);
 
 /// Reads a whole log line that is part of an assignment. The group can stand before or after the partitions.

@@ -44,7 +44,9 @@ Kind read_subscription_line(Cursor& cursor, const Preceding& preceding, Statemen
   statement.name = before(before(after(preceding.prefix, "groupId="), "]"), ",");
   read_log_context(preceding.prefix, statement);
   std::string& form = statement.fields[kSubscriptionForm];
-  if (cursor.take("Subscribed to topic(s):")) return read_subscribed_names(cursor, statement);
+  const bool is_share = has_part(statement.fields["kind"], kShareConsumer);
+  if (cursor.take("Subscribed to topic(s):") || (is_share && cursor.take("Subscribed to topics:")))
+    return read_subscribed_names(cursor, statement);
   if (cursor.take("Assigned to partition(s):") || cursor.take("Subscribed to partition(s):")) {
     form = "assign";
     return read_subscribed_names(cursor, statement);
@@ -54,7 +56,10 @@ Kind read_subscription_line(Cursor& cursor, const Preceding& preceding, Statemen
     statement.value = cursor.take_until("'");
     return cursor.take("'") && !statement.value.empty() ? Kind::subscription : Kind::unread;
   }
-  if (!cursor.take("Subscribed to pattern:") && !cursor.take("Subscribing to regular expression")) return Kind::unread;
+  if (cursor.take("Subscribing to regular expression"))
+    statement.fields["kind"] += kNewConsumer;  // only that consumer leaves the matching to the broker
+  else if (!cursor.take("Subscribed to pattern:"))
+    return Kind::unread;
   statement.value = cursor.take_until(" \"");
   return statement.value.empty() ? Kind::unread : Kind::subscription;
 }

@@ -22,6 +22,14 @@ TWO = FOUR | {"consumers/g/members": 2}
 LIBRDKAFKA = {"consumers/g/client": "librdkafka"}
 COOPERATIVE = {"partition.assignment.strategy": "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"}
 START = "INFO 7 --- [main] example.Shop : Starting Shop using Java 25 with PID 7 (/shop.jar)\n"
+SHARE = JAVA.replace("[Consumer", "[ShareConsumer")
+SHARED = {"consumers/g/share": True, "consumers/g/config": None}
+NEW_PROTOCOL = {"consumers/g/config": {"group.protocol": "consumer"}}
+JOINED = "Successfully joined group with generation Generation{generationId=2, memberId='c-1-a', protocol='%s'}"
+LISTENER = "INFO 1 --- [r#0-0-C-1] KafkaMessageListenerContainer : g: partitions assigned: [t-3]"
+# The defaults of DefaultErrorHandler, and of ConsumerProperties in Spring Cloud Stream.
+HANDLER = {"fail": "0.1%", "retries": 9, "backoff": "0s", "then": "skip"}
+BINDING = {"fail": "0.1%", "retries": 2, "backoff": "1000ms", "backoff.max": "10000ms", "then": "skip"}
 
 
 def logged_member(number, topic, records=500):
@@ -80,7 +88,34 @@ LOGS = {
     "consumer protocol": (
         f"{JAVA}Reconciling assignment with local epoch 1\n\tMember:   Ab_1{CHANGES}",
         FOUR | {"consumers/g/config": {"group.protocol": "consumer"}}, set()),
-    "Spring": ("INFO 1 --- [r#0-0-C-1] KafkaMessageListenerContainer : g: partitions assigned: [t-3]", FOUR, set()),
+    "Spring": (LISTENER, FOUR, set()),
+    "Spring's container commits and handles errors": (
+        LISTENER,
+        {"consumers/g/commit": "sync", "consumers/g/on.assigned": "commit", "consumers/g/on.failure": HANDLER},
+        set()),
+    "Spring's container with automatic commits": (
+        f"INFO ConsumerConfig values:\n\tenable.auto.commit = true\n\tgroup.id = g\n{LISTENER}",
+        {"consumers/g/commit": None, "consumers/g/on.assigned": None, "consumers/g/on.failure": HANDLER}, set()),
+    "Spring's container beside its file": (
+        fenced("spring.kafka.consumer.group-id=g\nspring.kafka.listener.ack-mode=record", LISTENER),
+        {"consumers/g/commit": "sync.record", "consumers/g/config": None}, set()),
+    "Spring's binder": (f"INFO [container-0-C-1] {ADDED}t-3", {"consumers/g/on.failure": BINDING}, set()),
+    "no container": (f"{ADDED}t-3", {"consumers/g/commit": None, "consumers/g/on.failure": None}, set()),
+    "share consumer": (f"{SHARE}Subscribed to topics: t", SHARED | {"consumers/g/topics": ["t"]}, set()),
+    "share consumer's assignment": (f"{SHARE}Reconciling assignment with local epoch 1{CHANGES}", FOUR | SHARED, set()),
+    "share consumer's settings": (
+        "INFO ShareConsumerConfig values:\n\tenable.auto.commit = true\n\tgroup.id = g\n"
+        "\tshare.acknowledgement.mode = explicit",
+        SHARED | {"consumers/g/config": {"share.acknowledgement.mode": "explicit"}}, set()),
+    "logger of the consumer protocol": (
+        JAVA.replace("INFO", "INFO AsyncKafkaConsumer -") + "Subscribed to topic(s): t", NEW_PROTOCOL, set()),
+    "pattern of the consumer protocol": (f"{JAVA}Subscribing to regular expression t.*", NEW_PROTOCOL, set()),
+    "assignor of a generation": (
+        f"{JAVA}{JOINED % 'cooperative-sticky'}\n{ADDED}t-3", FOUR | {"consumers/g/config": COOPERATIVE}, set()),
+    "default assignor of a generation": (f"{JAVA}{JOINED % 'range'}\n{ADDED}t-3", {"consumers/g/config": None}, set()),
+    "generation of Kafka Connect": (
+        f"INFO [Worker clientId=w, groupId=h] {JOINED % 'sessioned'}\n{ADDED}t-3", {"consumers/h": None}, set()),
+    "stack trace": (f"{ADDED}t-3\n\tat a.Shop.<init>(Shop.java:9)\n\t... 19 common frames omitted", FOUR, set()),
     "old Spring": (CONSUMER + "INFO KafkaMessageListenerContainer: partitions assigned:[t-3]", FOUR, set()),
     "librdkafka": (
         f'{NATIVE}Group "g": new assignment of 2 partition(s)\n{NATIVE}List with 2 partition(s):\n'
@@ -103,6 +138,9 @@ TABLES = {
     "ids of --members": (MEMBERS + rows("g {id}-a{n} /h {id} 1 t({n})"), TWO, set()),
     "ids with numbers": (MEMBERS + rows("g my app {n}-a /h my app {n} 1 t:{n}"), TWO, set()),
     "ids without instance ids": (STATIC_MEMBERS + rows("g {id}-a{n} - /h {id} 1 t:{n}"), TWO, set()),
+    "members of a share group": (
+        "kafka-share-groups.sh --describe --members\n" + MEMBERS + rows("g {id}-a{n} /h {id} 1 t:{n}"),
+        TWO | SHARED, set()),
     "ids of static members": (STATIC_MEMBERS + rows("g i{n}-a i{n} /h {id} 1 t({n})"), TWO, set()),
 }
 
@@ -184,6 +222,10 @@ COMMANDS = {
         HELM + "-n data --set provisioning.enabled=true --set 'provisioning.topics[0].name=t' "
         rf"--set 'provisioning.topics[0].partitions=4,provisioning.topics[0].config.retention\.ms=9,sasl.x={SECRET}'",
         {"topics/t/partitions": 4, "topics/t/config": {"retention.ms": 9}}, set()),
+    "helm with topics that have no name": (
+        HELM + "--set provisioning.enabled=true,provisioning.topics[0].name=t,provisioning.topics[1].partitions=4 "
+        "--set provisioning.topics[2]=u", {"topics": {"t": {"partitions": 1, "replication.factor": 1}}}, set()),
+    "helm 2": ("helm install bitnami/kafka --name events --set controller.replicaCount=4", FOUR_BROKERS, set()),
     "helm with a variable": ("N=4\n" + HELM + '--set "controller.replicaCount=$N"', FOUR_BROKERS, set()),
 }
 RELEASES = {"14.9.3": 2.8, "18.0.8": 3.2, "20.0.6": 3.3, "26.8.5": 3.6, "29.3.14": 3.7, "30.1.8": 3.8}
@@ -199,7 +241,32 @@ VARIABLES = {
     "transactional id": (
         "acks=all\ntransactional.id=tx-${POD}", {"producers/producer/transaction/every": "100 records"}, set()),
 }
-CASES = LOGS | TABLES | CODE | COMMANDS | VARIABLES
+
+
+def binding(*properties):
+    return "".join(
+        f"spring.cloud.stream.{line}\n".replace("*", "bindings.pay-in-0")
+        for line in ("kafka.binder.brokers=a", "*.destination=t", "*.group=g", *properties))
+
+
+DEAD_LETTERS = "kafka.*.consumer.enable-dlq=true"
+BINDINGS = {
+    f"binding with {name}": (binding(*properties), {"consumers/g/on.failure": failure}, set())
+    for name, (properties, failure) in {
+        "the defaults": ([], BINDING),
+        "its own retries": (
+            ["*.consumer.max-attempts=5", "default.consumer.back-off-initial-interval=70"],
+            BINDING | {"retries": 4, "backoff": "70ms"}),
+        "a low limit of the backoff": (
+            ["*.consumer.back-off-max-interval=70"], BINDING | {"backoff": "70ms", "backoff.max": "70ms"}),
+        "one attempt": (["*.consumer.max-attempts=1"], HANDLER),
+        "batches": (["*.consumer.batch-mode=true"], HANDLER),
+        "dead letters": ([DEAD_LETTERS], BINDING | {"then": "dead_letter(error.t.g)"}),
+        "dead letters at once": (
+            [DEAD_LETTERS, "kafka.*.consumer.dlq-name=u", "*.consumer.max-attempts=1"],
+            {"fail": "0.1%", "then": "dead_letter(u)"}),
+    }.items()}
+CASES = LOGS | TABLES | CODE | COMMANDS | VARIABLES | BINDINGS
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -241,3 +308,17 @@ def test_a_value_that_is_no_literal_is_reported(value):
     text = f"{{'fetch.min.bytes': {value}\n, {FRAGMENT}}}"
     assert imported(text)[0]["consumers"]["g"]["config"] == TIMEOUT
     assert "fetch.min.bytes" in run_import(text).stderr
+
+
+def test_a_profile_changes_the_retries_of_a_binding(tmp_path):
+    files = {
+        "application.properties": binding(),
+        "application-patient.properties": binding("*.consumer.max-attempts=5"),
+        "application-careful.properties": binding(DEAD_LETTERS),
+    }
+    for name, text in files.items():
+        (tmp_path / name).write_text(text)
+    done = subprocess.run(["kafkasim", "import", *files], cwd=tmp_path, capture_output=True, text=True, check=True)
+    variants = yaml.safe_load(done.stdout)["variants"]
+    assert variants == {"default": {}, "patient": {"consumers.g.on.failure": {"retries": 4}}}
+    assert "profile careful" in done.stderr

@@ -29,6 +29,7 @@ INPUTS = {
     "group without a producer": TWO_REPLICAS + "mailer returns 0 1 1 0 rdkafka-a /192.0.2.1 rdkafka",
     "too few brokers for a group": "process.roles=broker,controller\ncontroller.quorum.voters=1@a:1",
     "quota": USER,
+    "share group": MEMBER.format("a", "workers", "jobs").replace("[Consumer", "[ShareConsumer"),
 }
 
 
@@ -61,13 +62,23 @@ def test_the_review_tests_each_row(tmp_path, name):
 @pytest.mark.parametrize(
     ("text", "keys"),
     [
-        (TWO_REPLICAS, {"topic", "rate", "topics", "process"}),
-        ("min.insync.replicas=2", {"brokers", "events", "topic", "rate", "topics", "process"}),
-        (INPUTS["compacted"], {"brokers", "topic", "rate", "key", "topics", "process"}),
-        (SPRING, {"brokers", "orders", "rate", "topics", "process", "fail"}),
+        (TWO_REPLICAS, {"topic", "rate", "consumer", "topics", "process"}),
+        (TWO_REPLICAS + "mailer parcels 0 1 1 0 c-a /192.0.2.1 c", {"topic", "rate", "process"}),
+        ("min.insync.replicas=2", {"brokers", "events", "topic", "rate", "consumer", "topics", "process"}),
+        (INPUTS["compacted"], {"brokers", "topic", "rate", "key", "consumer", "topics", "process"}),
+        (SPRING, {"brokers", "orders", "rate", "billing", "topics", "process", "fail"}),
+        (
+            SPRING + "\nspring.kafka.listener.concurrency=3",
+            {"brokers", "orders", "rate", "topics", "members", "process", "fail"},
+        ),
+        ("helm install a bitnami/kafka", {"kafka", "events", "topic", "rate", "consumer", "topics", "process"}),
+        (
+            "helm install a bitnami/kafka --set image.tag=3.9.0",
+            {"events", "topic", "rate", "consumer", "topics", "process"},
+        ),
         (
             "Kafka version: 2.8.1\nINFO [Consumer clientId=a, groupId=g] Adding newly assigned partitions: orders-1",
-            {"brokers", "zookeeper", "orders", "partitions", "topic", "rate", "process"},
+            {"kafka", "brokers", "zookeeper", "orders", "partitions", "topic", "rate", "g", "process"},
         ),
     ],
 )
