@@ -1,6 +1,15 @@
 """Runs the examples of a Markdown page and puts their output into it.
 
-docs/contributing/architecture.md describes the notation.
+- A code block that starts with `# NAME.yaml` is written to that file and checked with `kafkasim check`. Blocks named
+  `.yml`, `.properties`, `.csv` or `.txt` are only written.
+- In a `console` block, `sh` runs each line that starts with `$`. Write only these lines.
+- `<!-- status: 1 -->` before the block sets the last command's expected exit status. The default is 0.
+- `<!-- show: /FIRST/../LAST/; /LINE/ -->` keeps only these ranges and lines of the last command's output. The patterns
+  are regular expressions. `/LINE/+` also keeps the lines that are indented below that line.
+- `<!-- show: none -->` hides that output, and `<!-- output: hidden -->` that of all commands.
+- `<!-- screenshot: REPORT.html#RUN@TIME NAME.png WIDTH HEIGHT -->` takes a picture of a report that an example has
+  written. The page `.` is the playground. It needs Chromium, and `--check` skips it.
+- A link to a file in `docs/pictures` shows the picture of that name that an example on the page has drawn.
 """
 
 import os
