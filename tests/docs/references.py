@@ -1,6 +1,7 @@
 """Turns the program's tables (the output of kafkasim_tables) into the generated blocks of the manual."""
 
 import collections
+import itertools
 import re
 import textwrap
 from collections.abc import Iterable
@@ -14,54 +15,53 @@ ENTRY = "timeline/*/"
 TYPES_WITH_EXAMPLE = {"condition or list", "key model", "map by name"}
 REQUIRED = re.compile(r"(?:^| )(?:It|This key) is required\.")
 OVERRIDE = re.compile(r"Overrides the group's `\S+` (for [\w ]+)\.")
-BOUND = re.compile(r"The (largest|highest|smallest|lowest) (?:allowed `(\S+)`|(\S+) that a group may have)\.")
-INHERITED = re.compile(r"(?:A (\w+) can override it(?: with (\S+))?|The default of the group setting `(\S+)`)\.$")
-OVERRIDES_BROKER = re.compile(r"(?:^| )It overrides the broker's \S+\.$")
-ALIAS = re.compile(r"The same as `(\w+)`\.")
 USUAL_STATUSES = re.compile(r"0( if [^,]*| if all expectations hold( in all runs)?, 1 if one fails)?\.")
-ROLES = ("default", "minimum", "maximum")
-STATISTIC = re.compile(r"The (?:median|99th percentile|maximum) of (.*)")
 
-# The program shows one description at a time, so each is complete. The manual omits the parts that the tables below
-# select. `References.problems` reports an entry that no longer selects anything.
+# The program prints each description on request. The manual has those of the common keys, verbs and metrics, without
+# the parts that the tables below select. `References.problems` reports an entry that no longer selects anything.
 
-# The first sentence of these settings, keys, keys of verbs, metrics and figures only repeats their name.
+# The keys that begin like this have only their name, their choices and their default. `kafkasim explain` does not
+# describe the keys of a list's items, such as `ask[].until`, so these cannot be here.
+SPECIAL_KEYS = """
+    cluster.disk. cluster.features. cluster.first.broker cluster.host. topics.NAME.preload.
+
+    producers.NAME.headers producers.NAME.key.size producers.NAME.on.queue.full producers.NAME.on.refused
+    producers.NAME.queue producers.NAME.resend.after producers.NAME.schema producers.NAME.timestamps
+    producers.NAME.transaction.
+
+    consumers.NAME.acknowledge consumers.NAME.claim consumers.NAME.confirm consumers.NAME.consume consumers.NAME.from
+    consumers.NAME.heartbeats consumers.NAME.prefetch consumers.NAME.queue consumers.NAME.schema
+    consumers.NAME.slow.records. consumers.NAME.on.commit.error.restart consumers.NAME.on.failure.backoff
+    consumers.NAME.on.failure.dead_letter consumers.NAME.on.failure.fail. consumers.NAME.on.failure.keep.polling
+    consumers.NAME.on.failure.restart
+
+    pipelines.NAME.consumer.config pipelines.NAME.headers pipelines.NAME.producer.config pipelines.NAME.slow.records.
+    pipelines.NAME.state.store.
+
+    challenge. direct. exercise. mirror. monitoring. outside. queues. registry. step. sweep.
+
+    abort_transaction. acknowledge. add_broker. add_partitions. clock. commit. damage. lose_data. poll. quota. reject.
+    resend. reset_offsets. seek. send. send_offsets. slow_disk. start.schema start.version
+""".split()  # noqa: SIM905
+
+# These metrics of simulated Kafka clients have their definition. They measure durability, order, pauses and lag.
+MAIN_METRICS = """
+    sent acked failed indeterminate not_taken lost at_risk duplicated reordered delivered processed redelivered skipped
+    never_processed processed_again out_of_order out_of_key_order latency end_to_end time_to_processed gap rebalances
+    rebalance_pause unread lag committed_lag
+""".split()  # noqa: SIM905
+SUBJECTS_OF_OTHER_CLIENTS = {"Share groups", "Queues", "Real applications"}
+# These figures have their definition, because the list of metrics does not have them.
+MAIN_FIGURES = {"outage", "pause", "pause_sum", "peak_lag", "peak_committed_lag"}
+
+# The first sentence of these keys only repeats their name.
 OBVIOUS = """
-    auto.commit.interval.ms broker.heartbeat.interval.ms connection.failed.authentication.delay.ms
-    connections.max.idle.ms controller.quorum.request.timeout.ms controller.quorum.retry.backoff.ms delete.topic.enable
-    exclude.internal.topics fetch.error.backoff.ms fetch.max.bytes fetch.wait.max.ms group.consumer.max.size
-    group.max.session.timeout.ms group.min.session.timeout.ms group.share.max.size heartbeat.interval.ms
-    index.interval.bytes log.cleaner.io.max.bytes.per.second log.retention.check.interval.ms log.retention.hours
-    log.retention.minutes log.roll.hours max.partition.fetch.bytes max.request.size num.network.threads
-    offsets.topic.num.partitions partitioner.ignore.keys producer.id.expiration.check.interval.ms quota.window.num
-    quota.window.size.seconds reconnect.backoff.max.ms replica.fetch.min.bytes replica.fetch.response.max.bytes
-    replica.high.watermark.checkpoint.interval.ms replica.socket.timeout.ms replication.quota.window.num
-    replication.quota.window.size.seconds retry.backoff.max.ms security.inter.broker.protocol security.protocol
-    segment.bytes segment.index.bytes share.coordinator.state.topic.min.isr share.coordinator.state.topic.num.partitions
-    share.coordinator.state.topic.prune.interval.ms share.coordinator.write.timeout.ms share.heartbeat.interval.ms
-    share.renew.acknowledge.enable share.session.timeout.ms socket.connection.setup.timeout.max.ms
-    socket.send.buffer.bytes transaction.abort.timed.out.transaction.cleanup.interval.ms
-    transaction.remove.expired.transaction.cleanup.interval.ms transaction.state.log.min.isr
-    transaction.state.log.num.partitions transactional.id.expiration.ms
-
-    ask[].question challenge.goal challenge.repairs.NAME.button challenge.repairs.NAME.explanation cluster cluster.disk
-    cluster.host cluster.network consumers consumers.NAME.acknowledge.reject.keys
-    consumers.NAME.acknowledge.release.keys consumers.NAME.config consumers.NAME.on.failure.fail.keys
-    consumers.NAME.on.failure.fail.offsets consumers.NAME.slow.records.offsets consumers.NAME.workers.threads
-    exercise.explanation monitoring monitoring.alerts pipelines.NAME.process pipelines.NAME.slow.records.offsets
-    pipelines.NAME.state.store.changelog pipelines.NAME.state.store.value.size producers producers.NAME.bootstrap
+    ask[].question cluster cluster.disk cluster.host cluster.network consumers consumers.NAME.config
+    consumers.NAME.workers.threads monitoring pipelines.NAME.process producers producers.NAME.bootstrap
     producers.NAME.config producers.NAME.topic producers.NAME.value.size seed timeline topics.NAME.config
-    topics.NAME.partitions topics.NAME.preload.key topics.NAME.preload.value.size topics.NAME.replication.factor
+    topics.NAME.partitions topics.NAME.replication.factor
 
-    damage.partition join.members pause.partitions rate.to resend.topic reset_offsets.offsets resume.partitions
-    send.topic send_offsets.offsets slow.process subscribe.to
-
-    alerts_fired() batch_records(PRODUCER,STATISTIC) committed(REAL_GROUP,PARTITION) dead_lettered(QUEUE)
-    high_watermark(PARTITION) leader_epoch(PARTITION) log_end(PARTITION) log_start(PARTITION) members(REAL_GROUP)
-    partition_epoch(PARTITION)
-
-    blocked(PRODUCER) committed_lag_at_end(GROUP) longest_between_acks(APPLICATION) reordered_by_key(PRODUCER)
-    throttled_responses(APPLICATION)
+    join.members pause.partitions rate.to resume.partitions slow.process subscribe.to
 """.split()  # noqa: SIM905
 
 # Text that the manual has in the place that the comment names.
@@ -75,7 +75,7 @@ STATED_ELSEWHERE = [
     r"The broker must be down, or the run fails\.",
     # faults-and-actions.md, `start`
     r"A broker or the controller then needs the time `cluster.host.start` to come up\.",
-    # faults-and-actions.md, `version` of `start`, and operations.md, "Differences from Kafka"
+    # operations.md, "Differences from Kafka"
     r"It only decides what `finalize` and a start with `version` may do\. The behaviour is always that of `kafka`\.",
     # scenario-reference.md, "The settle phase"
     r", so that the cluster can recover and consumers can catch up",
@@ -90,59 +90,11 @@ STATED_ELSEWHERE = [
     r": a constant rate, `poisson.* or a list of steps",
     # kafka-settings.md, "Group settings"
     r"Write the group settings \(`share\.\*`\) in its `config`\.",
-    # kafka-settings.md, the introduction
-    r"The first batch (of a response )?is returned even if it is larger\.",
-    # kafka-settings.md, "Warnings and errors"
-    r"It must be (at least linger.ms plus request.timeout.ms|below session.timeout.ms)\.",
-    r"Idempotence allows at most 5\.|It requires idempotence\.",
-    # kafka-settings.md, the default beside each name
-    r"The default is true for a producer and false for a consumer\.",
-    # kafka-settings.md, the other settings that these name
-    r"^The (time for which a log segment|range of record timestamps) [^.]*\.(?= It takes precedence)",
-    r"It takes precedence over log\.\S+( and log\.\S+)?\.",
-    # scenario-reference.md, `consumers.NAME.rack` and `topics.NAME.replication.factor`
-    r"The scenario key `rack` only places the machine and does not set it\.",
-    r"If it is not set, the latter has 3 replicas, or one on each broker if there are fewer\.",
-    # metrics.md, "Arguments"
-    r"The detected types are [\w, -]+\.",
-    r"It is `none` if no rebalance led to it\.",
-    r"A number selects the rebalance that led to that generation or group epoch\.",
-    r"(?<=high watermark\.) It is `none` without a running leader\.",
-    r"(?<=leader's log\.) It is `none` without a running leader\.",
-    # measurements.md, "Recovery"
-    r" The limit is twice the highest age before the fault, .* the traffic continues until then\.",
-    # results.md, "Parts of a produce latency" and "Parts of a rebalance pause"
+    # results.md, "Parts of a produce latency"
     r": client_queue, retries, [\w, ]+\. The last two parts are `none` if the producer never had them",
-    r"The steps are notice, .* replace join and sync\.",
 ]
 
-# Text of the help that another page has in full, and the link that replaces it.
-HELP_LINKS = {
-    r"The section Timeline has the faults .* for each variant\.": "It prints [a summary](results.md#the-summary).",
-    r"Each fault runs three times, .* within 60 s\.": "[Its reference](review.md) has the faults and the goals.",
-    r"(?<=What to explain): lost, .*": ": [a problem, figure, expectation or record]"
-    "(explanations.md#the-names-of-the-problems).",
-    r"this plot instead of the scenario's: .*": "[this plot](pictures.md#all-plots) instead of the scenario's.",
-}
-
-# Text that many metrics of a subject share, and the note that replaces it.
-METRIC_NOTES = {
-    "Records and durability": (r" at the end of the run", "A final metric describes the logs at the end of the run."),
-    "Consumer groups": (
-        r"It is `none` when `state` is `none`\.",
-        "If `state` is `none`, so are `group_epoch`, `assignment_epoch`, `group_type`, `members` and "
-        "`classic_members`.",
-    ),
-    "Cluster and logs": (
-        r" according to the controller| of the leader, or of the named replica"
-        r"|Without an argument, it is the number of such partitions, including those of internal topics\.",
-        "Leaders, their epochs and the sets of replicas are those that the controller has. A metric that also takes a "
-        "`REPLICA` describes the leader's replica if you name a `PARTITION`. Without an argument, `under_replicated`, "
-        "`under_min_isr` and `offline` are the number of such partitions, including those of internal topics.",
-    ),
-}
-
-# These keys and metrics mean the same as those of the same name in the place before them.
+# These keys mean the same as those of the same name in the place before them.
 SAME_AS = {
     "`producers.NAME`": """
         consumers.NAME.principal consumers.NAME.bootstrap pipelines.NAME.client pipelines.NAME.payload
@@ -151,12 +103,6 @@ SAME_AS = {
     "a [declared topic](scenario-reference.md#topics)": """
         create_topic.partitions create_topic.replication.factor create_topic.assignment create_topic.config""",
     "[one member](scenario-reference.md#consumers)": "join.topics join.pattern join.config",
-    "a producer": "throttled(GROUP,STATISTIC)",
-    "a consumer group": """
-        errors(MEMBER,[ERROR]) exceptions(MEMBER,[EXCEPTION]) delivered(MEMBER) members(SHARE_GROUP)""",
-    "Kafka's clients, but in messages or direct calls": """
-        sent(SENDER) indeterminate(SENDER) delivered(RECEIVERS) redelivered(RECEIVERS) processed(RECEIVERS)
-        processed_again(RECEIVERS) failures(RECEIVERS) deliveries(RECEIVERS,WORD) in_hand(RECEIVERS)""",
 }
 ORIGINALS = {name: origin for origin, names in SAME_AS.items() for name in names.split()}
 
@@ -167,9 +113,7 @@ PLAIN_VERBS = """
     send_offsets sleep start subscribe terminate_worker thaw undo unsubscribe
 """.split()  # noqa: SIM905
 # A whole scenario in the manual, or a section of "Value formats", has an example of these keys.
-KEYS_WITH_OTHER_EXAMPLE = """
-    challenge.goal challenge.repairs consumers.NAME.members.N.pattern expect producers.NAME.key topics.NAME.preload.key
-""".split()  # noqa: SIM905
+KEYS_WITH_OTHER_EXAMPLE = ["consumers.NAME.members.N.pattern", "expect", "producers.NAME.key"]
 # With this many ignored settings and no modelled one, a prefix stands for its settings.
 SETTINGS_OF_A_PREFIX = 5
 
@@ -225,7 +169,27 @@ def key_name(option: Row) -> str:
 
 
 def metric_name(metric: Row) -> str:
-    return metric["calls"][0].replace(" ", "")
+    return metric["calls"][0].partition("(")[0]
+
+
+def is_special(option: Row) -> bool:
+    return key_name(option).startswith(tuple(SPECIAL_KEYS))
+
+
+def has_text(option: Row) -> bool:
+    return bool(option["doc"]) and not is_special(option)
+
+
+def special_item(options: dict[str, Row]) -> str:
+    """One item for all these keys, each with its choices and its default."""
+    names = []
+    for name, option in options.items():
+        choices = option["words"].split() if option["type"] == "words" else []
+        facts = [series([f"`{word}`" for word in choices], "or")] if choices else []
+        facts += [("default " if choices else "") + value_or_prose(option["default"])] if option["default"] else []
+        facts += ["required"] if REQUIRED.search(option["doc"]) else []
+        names.append(f"`{name}` ({'; '.join(facts)})" if facts else f"`{name}`")
+    return wrap(", ".join(names), "- ", "  ")
 
 
 def key_description(option: Row) -> tuple[str, str]:
@@ -252,11 +216,15 @@ def key_description(option: Row) -> tuple[str, str]:
 
 
 def key_items(options: dict[str, Row]) -> str:
-    """An item for each key. The keys that only override those of the group share one."""
+    """An item for each key. Adjacent special keys share one, and so do the keys that only override the group's."""
     overrides = {name: OVERRIDE.fullmatch(option["doc"]) for name, option in options.items()}
+    own = [(name, option) for name, option in options.items() if not overrides[name]]
     items = ""
-    for name, option in options.items():
-        if not overrides[name]:
+    for are_special, keys in itertools.groupby(own, lambda key: is_special(key[1])):
+        if are_special:
+            items += special_item(dict(keys))
+            continue
+        for name, option in keys:
             facts, doc = key_description(option)
             items += item(f"**`{name}`** ({facts})", doc)
     for scope, names in grouped((match[1], name) for name, match in overrides.items() if match).items():
@@ -264,10 +232,14 @@ def key_items(options: dict[str, Row]) -> str:
     return items
 
 
-def option_item(option: Row, text: str) -> str:
-    head = bold([option["names"], *(["-o"] if "`-o` is the short form." in option["text"] else [])])
-    head += " (repeatable)" if "You can repeat this option." in option["text"] else ""
-    return item(head, text.replace(" `-o` is the short form.", "").replace(" You can repeat this option.", ""))
+def figure_items(rows: list[Row]) -> str:
+    """An item for each figure. Only a main figure has its definition."""
+    items = ""
+    for row in rows:
+        remarks = filter(None, [row["call"] and f"`{row['call']}`", row["harm"].replace("_", " ")])
+        doc = row["doc"] if row["call"].partition("(")[0] in MAIN_FIGURES else ""
+        items += item(f"**{row['label']}** ({', '.join(remarks) or 'no metric'})", doc)
+    return items
 
 
 def repeats(names_by_origin: dict[str, list[str]]) -> str:
@@ -279,18 +251,13 @@ def link(heading: str) -> str:
     return f"[`{heading}`](#{heading})"
 
 
-def settings_link(section: str) -> str:
-    return f"a [{section}](#{section.replace(' ', '-')}-settings)"
-
-
 class References:
     def __init__(self, tables):
-        self.unused = {*OBVIOUS, *STATED_ELSEWHERE, *HELP_LINKS, *ORIGINALS, *PLAIN_VERBS, *KEYS_WITH_OTHER_EXAMPLE}
+        self.unused = {*OBVIOUS, *STATED_ELSEWHERE, *ORIGINALS, *PLAIN_VERBS, *KEYS_WITH_OTHER_EXAMPLE}
+        self.unused |= {*SPECIAL_KEYS, *MAIN_METRICS}
         self.tables = tables | {
             "options": [self.shortened(row, key_name(row)) for row in tables["options"]],
-            "settings": [self.shortened(row, row["name"]) for row in tables["settings"]],
             "metrics": [self.shortened(row, metric_name(row)) for row in tables["metrics"]],
-            "figures": [self.shortened(row, row["call"]) for row in tables["figures"]],
         }
         self.options = [row for row in self.tables["options"] if row["modelled"] and row["path"][-1] != "*"]
         self.shown = collections.Counter()
@@ -304,17 +271,8 @@ class References:
             doc, count = re.subn(pattern, "", doc)
             if count:
                 self.unused.discard(pattern)
-        if row.get("subject") in METRIC_NOTES:
-            doc = re.sub(METRIC_NOTES[row["subject"]][0], "", doc)
+        self.unused -= {prefix for prefix in SPECIAL_KEYS if name.startswith(prefix)}
         return row | {"doc": " ".join(doc.split())}
-
-    def linked(self, text: str) -> str:
-        """A text of the help, with links in place of the parts that other pages have."""
-        for pattern, replacement in HELP_LINKS.items():
-            text, count = re.subn(pattern, replacement, text)
-            if count:
-                self.unused.discard(pattern)
-        return text
 
     def earlier(self, place: str, *description: object) -> str | None:
         """The other place in the manual that has this description already, if there is one."""
@@ -350,7 +308,7 @@ class References:
             parent = name.removesuffix(f".{key}")
             if name in ORIGINALS:
                 repeated.append((ORIGINALS[name], name))
-            elif option["doc"] and (origin := self.earlier(parent, "key", key, key_description(option))):
+            elif has_text(option) and (origin := self.earlier(parent, "key", key, key_description(option))):
                 repeated.append((f"`{origin}`", name))
             else:
                 own[name] = option
@@ -420,93 +378,30 @@ class References:
         return wrap(", ".join(f"`{name}`" for name in names))
 
     def metrics(self):
-        """A metric that is only another name shares the item of its original."""
-        sections, repeated = collections.defaultdict(str), collections.defaultdict(list)
-        rows = self.tables["metrics"]
-        aliases = grouped(((row["subject"], match[1]), row) for row in rows if (match := ALIAS.fullmatch(row["doc"])))
+        subjects = grouped((row["subject"], row) for row in self.tables["metrics"])
+        return "\n".join(f"### {subject}\n\n{self.metric_items(rows)}" for subject, rows in subjects.items())
+
+    def metric_items(self, rows: list[Row]) -> str:
+        """An item for each main metric, and one for the other metrics of each kind."""
+        items, others = "", []
         for metric in rows:
-            if ALIAS.fullmatch(metric["doc"]):
+            if metric_name(metric) not in MAIN_METRICS or metric["subject"] in SUBJECTS_OF_OTHER_CLIENTS:
+                others += [(metric["kind"], call) for call in metric["calls"]]
                 continue
-            if origin := ORIGINALS.get(metric_name(metric)):
-                repeated[metric["subject"]] += [(origin, call) for call in metric["calls"]]
-                continue
-            names = [metric, *aliases[metric["subject"], metric["calls"][0].partition("(")[0]]]
-            head = " or ".join(bold(row["calls"]) for row in names)
-            value = {"a count": "", "true or false": ", boolean"}.get(metric["value"], f", {metric['value'][2:]}")
-            sections[metric["subject"]] += item(f"{head} ({metric['kind']}{value})", metric["doc"])
-        notes = {subject: wrap(note) for subject, (_, note) in METRIC_NOTES.items()}
-        return "\n".join(
-            paragraphs(f"### {subject}\n", notes.get(subject, ""), items + repeats(grouped(repeated[subject])))
-            for subject, items in sections.items()
-        )
+            value = "" if metric["value"] == "a count" else f", {metric['value'][2:]}"
+            items += item(f"{bold(metric['calls'])} ({metric['kind']}{value})", metric["doc"])
+        kinds = grouped(others)
+        return items + "".join(wrap(f"{kind.capitalize()}: {codes(kinds[kind])}", "- ", "  ") for kind in kinds)
 
     def figures(self):
         rows = grouped((row["section"], row) for row in self.tables["figures"] if not row["is_detail"])
-        return "\n".join(f"{section.capitalize()}:\n\n{self.figure_items(rows[section])}" for section in rows)
-
-    def figure_items(self, rows: list[Row]) -> str:
-        """A figure has no definition here if metrics.md has it. The statistics of one value share a definition."""
-        calls = [call for metric in self.tables["metrics"] for call in metric["calls"] if "STATISTIC" not in call]
-        defined = {call.partition("(")[0] for call in calls}
-
-        def head(row: Row) -> str:
-            remarks = filter(None, [row["call"] and f"`{row['call']}`", row["harm"].replace("_", " ")])
-            return f"**{row['label']}** ({', '.join(remarks) or 'no metric'})"
-
-        items = ""
-        for doc, same in grouped((STATISTIC.sub(r"\1", row["doc"]) or row["label"], row) for row in rows).items():
-            if same[0]["call"].partition("(")[0] in defined:
-                items += wrap(head(same[0]), "- ", "  ")
-            else:
-                items += item(", ".join(map(head, same)), doc.replace("the", "The", 1) if same[1:] else same[0]["doc"])
-        return items
-
-    def modelled_settings(self, section: str) -> list[Row]:
-        return [row for row in self.tables["settings"] if row["section"] == section and row["modelled"]]
-
-    def broker_counterparts(self) -> dict[str, tuple[str, str, str]]:
-        """The broker settings that only give a topic or group setting its default or a bound.
-
-        Each has its role, and the section and the name of that setting.
-        """
-        defaults = {(row["section"], row["name"]): row["default"] for row in self.tables["settings"]}
-        counterparts = {}
-        for row in self.modelled_settings("broker"):
-            if match := BOUND.fullmatch(row["doc"]):
-                role = "maximum" if match[1] in ("largest", "highest") else "minimum"
-                counterparts[row["name"]] = (role, "group", match[2] or match[3])
-            elif match := INHERITED.search(row["doc"]):
-                setting = ("group", match[3]) if match[3] else (match[1], match[2] or row["name"])
-                if defaults[setting] == row["default"]:
-                    counterparts[row["name"]] = ("default", *setting)
-        return counterparts
+        return "\n".join(f"{section.capitalize()}:\n\n{figure_items(rows[section])}" for section in rows)
 
     def settings(self, *words):
-        section = " ".join(words)
-        rows = self.modelled_settings(section)
-        counterparts = self.broker_counterparts()
-        broker_defaults = {row["name"]: row["default"] for row in self.modelled_settings("broker")}
-        items, repeated = "", []
-        for row in rows:
-            if row["alias_of"] or (section == "broker" and row["name"] in counterparts):
-                continue
-            names = [row["name"], *(other["name"] for other in rows if other["alias_of"] == row["name"])]
-            meaning = self.earlier(section, "setting", row["name"], row["doc"])
-            twin = self.earlier(section, "setting", row["name"], row["doc"], row["default"])
-            if twin and len(names) == 1:
-                repeated.append((settings_link(twin), row["name"]))
-                continue
-            related = [
-                f"`{name}`" if role == "default" else f"{role} `{name}` (`{broker_defaults[name]}`)"
-                for name, (role, *setting) in sorted(counterparts.items(), key=lambda entry: ROLES.index(entry[1][0]))
-                if setting == [section, row["name"]]
-            ]
-            head = " or ".join(bold([name]) for name in names) + f" (`{row['default'] or 'none'}`)"
-            doc = f"As for {settings_link(meaning)}." if meaning and row["doc"] else row["doc"]
-            if related:
-                doc = OVERRIDES_BROKER.sub("", doc)
-            items += item(head, doc, related and f"Broker: {', '.join(related)}.")
-        return items + repeats(grouped(repeated))
+        rows = [row for row in self.tables["settings"] if row["section"] == " ".join(words) and row["modelled"]]
+        names = grouped((row["alias_of"] or row["name"], f"`{row['name']}`") for row in rows)
+        rows = sorted((row for row in rows if not row["alias_of"]), key=lambda row: row["name"])
+        return wrap(", ".join(f"{' or '.join(names[row['name']])} ({row['default'] or 'none'})" for row in rows))
 
     def ignored_settings(self):
         """Names each setting once, by its prefix or under the list of all levels that ignore it."""
@@ -529,28 +424,18 @@ class References:
     def lessons(self, folder):
         lessons = [lesson for lesson in self.tables["lessons"] if lesson["folder"] == folder]
         self.shown.update(lesson["name"] for lesson in lessons)
-        return "".join(wrap(lesson["question"] + "\\", "- ", "  ") + f"  `{lesson['name']}`\n" for lesson in lessons)
+        return wrap(f"`kafkasim list {folder}`: {codes(lesson['name'] for lesson in lessons)}")
 
     def commands(self):
         return "\n".join(self.command(command) for command in self.tables["commands"])
 
     def command(self, command: Row) -> str:
-        items, repeated = "", []
-        for option in command["options"]:
-            origin = self.earlier(command["name"], "option", option["names"], option["text"])
-            if not origin:
-                items += option_item(option, self.linked(option["text"]))
-            elif re.fullmatch(r"--\S+ (FILE|DIR|PATH)", option["names"]):
-                # tests/commands/files/protection finds the options that name a file by their items.
-                items += option_item(option, f"As for {link(origin)}.")
-            else:
-                repeated.append((link(origin), option["names"].split()[0]))
+        options = [option["names"] for option in command["options"] if option["names"].startswith("-")]
         has_own_status = not USUAL_STATUSES.fullmatch(command["statuses"])
         return paragraphs(
             f"## {command['name']}\n",
-            f"`{command['usage']}`\n",
-            *map(wrap, self.linked(command["description"]).split("\n\n")),
-            items + repeats(grouped(repeated)),
+            wrap(f"{command['summary']}: `{command['usage']}`"),
+            wrap(f"Options: {codes(options)}") if options else "",
             wrap(f"Exit status: {command['statuses']}") if has_own_status else "",
         )
 
