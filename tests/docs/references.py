@@ -401,7 +401,9 @@ class References:
         rows = [row for row in self.tables["settings"] if row["section"] == " ".join(words) and row["modelled"]]
         names = grouped((row["alias_of"] or row["name"], f"`{row['name']}`") for row in rows)
         rows = sorted((row for row in rows if not row["alias_of"]), key=lambda row: row["name"])
-        return wrap(", ".join(f"{' or '.join(names[row['name']])} ({row['default'] or 'none'})" for row in rows))
+        items = [f"{' or '.join(names[row['name']])} ({row['default'] or 'none'})" for row in rows]
+        # wrap() prints \0 as a space at which no line ends.
+        return wrap(", ".join(text.replace(" (", "\0(") if len(text) < WIDTH else text for text in items))
 
     def ignored_settings(self):
         """Names each setting once, by its prefix or under the list of all levels that ignore it."""
