@@ -25,9 +25,9 @@ USUAL_STATUSES = re.compile(r"0( if [^,]*| if all expectations hold( in all runs
 SPECIAL_KEYS = """
     cluster.disk. cluster.features. cluster.first.broker cluster.host. topics.NAME.preload.
 
-    producers.NAME.headers producers.NAME.key.size producers.NAME.on.queue.full producers.NAME.on.refused
-    producers.NAME.queue producers.NAME.resend.after producers.NAME.schema producers.NAME.timestamps
-    producers.NAME.transaction.
+    producers.NAME.burst producers.NAME.headers producers.NAME.key.size producers.NAME.on.queue.full
+    producers.NAME.on.refused producers.NAME.queue producers.NAME.resend.after producers.NAME.schema
+    producers.NAME.timestamps producers.NAME.transaction.
 
     consumers.NAME.acknowledge consumers.NAME.claim consumers.NAME.confirm consumers.NAME.consume consumers.NAME.from
     consumers.NAME.heartbeats consumers.NAME.prefetch consumers.NAME.queue consumers.NAME.schema
@@ -40,19 +40,18 @@ SPECIAL_KEYS = """
 
     challenge. direct. exercise. mirror. monitoring. outside. queues. registry. step. sweep.
 
-    abort_transaction. acknowledge. add_broker. add_partitions. clock. commit. damage. lose_data. poll. quota. reject.
-    resend. reset_offsets. seek. send. send_offsets. slow_disk. start.schema start.version
+    abort_transaction. acknowledge. acl.allow add_broker. add_partitions. clock. commit. damage. lose_data. poll. quota.
+    reject. resend. reset_offsets. seek. send. send_offsets. slow.per slow_disk. start.schema start.version
 """.split()  # noqa: SIM905
 
 # These metrics of simulated Kafka clients have their definition. They measure durability, order, pauses and lag.
 MAIN_METRICS = """
-    sent acked failed indeterminate not_taken lost at_risk duplicated reordered delivered processed redelivered skipped
-    never_processed processed_again out_of_order out_of_key_order latency end_to_end time_to_processed gap rebalances
-    rebalance_pause unread lag committed_lag
+    sent acked failed lost duplicated reordered delivered processed redelivered skipped never_processed processed_again
+    out_of_key_order latency end_to_end time_to_processed rebalances rebalance_pause unread lag committed_lag
 """.split()  # noqa: SIM905
 SUBJECTS_OF_OTHER_CLIENTS = {"Share groups", "Queues", "Real applications"}
 # These figures have their definition, because the list of metrics does not have them.
-MAIN_FIGURES = {"outage", "pause", "pause_sum", "peak_lag", "peak_committed_lag"}
+MAIN_FIGURES = {"at_risk", "outage", "pause", "pause_sum", "peak_lag", "peak_committed_lag"}
 
 # The first sentence of these keys only repeats their name.
 OBVIOUS = """
