@@ -92,8 +92,12 @@ bool Worker::is_stalled(const View& view, HostIndex application, Instant since, 
   const Instant assigned = last_assignment(view, application);
   const bool starts =
       started_ > kStart && !has_fetched(view, application) && (assigned == kNever || assigned < started_);
+  const Duration for_start = std::max(patience, kStartTime);
+  if (starts) return view.now() > last_active(view, application, since) + for_start;
+  // The start is no idle time. A later rebalance is, so that a worker cannot rejoin forever.
+  const Instant ready = started_ > kStart && assigned != kNever ? std::min(assigned, started_ + for_start) : kStart;
   const auto has_passed = [&](Instant from, Duration limit) {
-    return view.now() > last_active(view, application, from) + (starts ? std::max(limit, kStartTime) : limit);
+    return view.now() > last_active(view, application, std::max(from, ready)) + limit;
   };
   return has_passed(since, patience) ||
          (test_.stall > 0s && view.now() > since + kForLastInput && has_passed(last_wait_, test_.stall));

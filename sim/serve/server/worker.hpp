@@ -34,6 +34,7 @@ class Worker {
   /// Whether it has been idle for a while, and the witness file shows that only a commit is left.
   bool has_only_commit_left(const View& view, HostIndex application, Instant since) const;
   /// Whether it has been idle for `patience`, or for TestPlan::stall without a reason to wait.
+  /// After a restart, it has at least kStartTime and `patience` until its first assignment or fetch.
   bool is_stalled(const View& view, HostIndex application, Instant since, Duration patience) const;
 
  private:
