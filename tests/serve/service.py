@@ -88,6 +88,37 @@ def relay(on_error=lambda: sys.exit(1), idempotence=True):
             on_error()
 
 
+def forgetful_relay():
+    """It never commits, so each start repeats all its output."""
+    producer = Producer(SERVERS | {"enable.idempotence": True})
+    for records in batches(commits=False):
+        for record in records:
+            producer.produce("invoices", record.value())
+        producer.flush()
+
+
+def bulk_loader():
+    """It loads 23 records at once. When its partitions are revoked, it loads or `discards` the rest, and commits."""
+    group = {"group.id": "g", "auto.offset.reset": "earliest", "enable.auto.commit": False}
+    consumer, held = Consumer(SERVERS | group), []
+
+    def load(*revoked):
+        for record in [] if revoked and "discards" in sys.argv else held:
+            witness(record)
+        held.clear()
+        with contextlib.suppress(KafkaException):
+            consumer.commit(asynchronous=False)
+
+    consumer.subscribe(["orders"], on_revoke=load)
+    while not stop:
+        record = consumer.poll(1)
+        if record:
+            held.append(record)
+        if len(held) == 23 or (held and not record):
+            load()
+    consumer.close()
+
+
 def retrying_relay():
     relay(idempotence=False)
 

@@ -115,7 +115,7 @@ def test_a_worker_that_restarts_slowly_is_not_accused(tmp_path):
 
 def test_every_schedule_has_an_effect_on_a_relay(tmp_path):
     report = run_example(tmp_path, PYTHON, "relay", "correct", "--outage", "1s", "--jobs", "4")
-    assert len(report["schedules"]) == 23
+    assert len(report["schedules"]) == 24
     assert set(statuses(report).values()) <= {"ok", "reported"}
 
 

@@ -27,9 +27,12 @@ SERVICES = [
     ("sink", "kill-before-commit", EACH_ONCE, "bug", {("check-failed", True)}),
     ("sink", "kill-before-commit", AT_LEAST_ONCE, "ok", set()),
     ("sink", "kill-before-commit", [], "not_tested", set()),
-    ("relay", "kill-before-commit", [], "warning", {("redelivered", False)}),
+    ("relay", "kill-before-commit", [], "ok", set()),
+    ("forgetful_relay", "kill-during-work", [], "warning", {("redelivered", False)}),
     ("relay", "kill-before-commit", ["--unique-records"], "bug", {("redelivered", True)}),
-    ("relay", "rejected-records", ["--ignore", "redelivered"], "reported", set()),
+    ("relay", "rejected-records", [], "reported", set()),
+    ("bulk_loader discards", "graceful-rebalance", [], "bug", {("unprocessed", True)}),
+    ("bulk_loader", "graceful-rebalance", [], "ok", set()),
     ("buffering_relay", "kill-after-commit", [], "bug", {("missing", True)}),
     ("buffering_relay", "kill-after-commit", ["--check", f"{SERVICE} audit"], "bug", {("missing", True)}),
     ("early_commit_relay", "rejected-records", [], "bug", {("missing", True)}),
@@ -42,10 +45,10 @@ SERVICES = [
     ("late_commit", "baseline", [], "bug", {("backward-commit", True)}),
     ("commits_ahead", "baseline", [], "bug", {("early-commit", True)}),
     ("short_flush", "kill-during-outage", ["--outage", "1s"], "bug", {("missing", True)}),
-    ("relay", "kill-during-outage", ["--outage", "1s", "--ignore", "redelivered"], "ok", set()),
+    ("relay", "kill-during-outage", ["--outage", "1s"], "ok", set()),
     ("gives_up", "exhausted-retries", ["--outage", "2s"], "bug", {("unfinished-send", True)}),
     ("relay", "exhausted-retries", ["--outage", "1s"], "ok", set()),
-    ("restores_state", "kill-after-commit", ["--ignore", "redelivered"], "ok", set()),
+    ("restores_state", "kill-after-commit", [], "ok", set()),
     ("drops_batch", "rejected-commit", [], "bug", {("unprocessed", True)}),
     ("commits_each", "rejected-commit", [], "reported", set()),
     ("relay", "retriable-error", [], "ok", set()),
@@ -56,7 +59,7 @@ SERVICES = [
     ("late_relay", "kill-after-commit", [], "bug", {("missing", True)}),
     ("summing_relay", "sigterm-during-work", ["--jobs", "2", "--check", "true"], "ok", set()),
     ("counting_relay header", "sigterm-during-work", [], "ok", set()),
-    ("retrying_relay", "lost-produce-response", [], "warning", {("duplicated", False)}),
+    ("retrying_relay", "lost-produce-response", [], "ok", set()),
     ("retrying_relay", "lost-produce-response", ["--unique-records"], "bug", {("duplicated", True)}),
 ]
 
@@ -90,6 +93,19 @@ def test_the_verdicts_of_services(tmp_path):
     with concurrent.futures.ThreadPoolExecutor(5) as threads:
         found = list(threads.map(verdict, range(len(SERVICES))))
     assert found == [(status, its, {"bug": 1, "not_tested": 2}.get(status, 0)) for *_, status, its in SERVICES]
+
+
+@pytest.mark.parametrize(
+    ("name", "schedule", "copies"),
+    [("relay", "kill-before-commit", "redelivered"), ("retrying_relay", "lost-produce-response", "duplicated")],
+)
+def test_the_copies_of_an_at_least_once_service_are_a_note(tmp_path, name, schedule, copies):
+    report = run_service(tmp_path, name, "--only", schedule, status=0)
+    [fact] = report["schedules"][1]["expected"]
+    logs = json.loads((tmp_path / "out" / "runs" / schedule / "result.json").read_text())["applications"]["worker"]
+    assert (fact["id"], fact["count"]) == (copies, logs["stored"] + logs["extra_copies"] - 200)
+    assert any(fact["evidence"] in note and schedule in note for note in report["notes"])
+    assert "--unique-records" in " ".join((tmp_path / "out" / "junit.xml").read_text().split())
 
 
 def findings(report):
@@ -167,6 +183,13 @@ def test_a_run_that_stalls_after_an_assignment_is_repeated(tmp_path):
     report = run_service(tmp_path, f"stalls_once {tmp_path}", *options, status=0)
     assert any("kill-after-fetch.stalled.log" in note for note in report["notes"])
     assert (tmp_path / "stalled").exists()
+
+
+def test_the_start_of_a_worker_is_no_idle_time(tmp_path):
+    worker = f"test -e $KAFKASIM_TMP/rows && sleep 6; exec {SERVICE} sink"
+    options = ["--only", "kill-after-commit", "--patience", "4s", "--feed", "orders", *AT_LEAST_ONCE]
+    report = json.loads(kafkasim("test", "--json", "--out", tmp_path, "--worker", worker, *options).stdout)
+    assert (statuses(report)["kill-after-commit"], report["notes"]) == ("ok", [])
 
 
 def test_each_output_topic_is_rejected_alone(tmp_path):

@@ -34,8 +34,7 @@ constexpr const char* kWithoutInput = "without-input";
 struct Run {
   std::string name;  // of its files in `runs`
   wire::FeedMode feed = wire::FeedMode::steady;
-  bool terminates_after_command = false;
-  Duration outage{};
+  Schedule schedule{};  // empty for a run without faults
   std::optional<Observed> observed{};
   RunLog log{};
   ServedEnd end{};
@@ -64,11 +63,19 @@ bool has_proven_bug(const ScheduleResult& result) {
   return std::any_of(result.bugs.begin(), result.bugs.end(), [](const Bug& bug) { return bug.is_proven; });
 }
 
-bool took_effect(const Schedule& schedule, const Observed& run) {
+bool has_stalled_in_library(const ScheduleResult& result) {
+  return std::any_of(result.expected.begin(), result.expected.end(),
+                     [](const Bug& bug) { return bug.may_be_in_library; });
+}
+
+bool took_effect(const Schedule& schedule, const Observed& run, const Baseline& baseline) {
   constexpr double kLastResponse = 0.03;  // in seconds; the work from before the fault still arrives
   if (run.has_idle_entry ||
       std::count(run.failed_expectations.begin(), run.failed_expectations.end(), schedule.took_effect) > 0)
     return false;
+  const auto rebalances = [&](const Observed& in) { return in.of_groups(*in.find(kWorkerName), "rebalances"); };
+  // This fault waits for a heartbeat.
+  if (schedule.kind == "graceful-rebalance" && rebalances(run) <= rebalances(baseline.first)) return false;
   if (schedule.entries.empty() || !schedule.took_effect.empty()) return true;
   return run.fault_at && (!run.outcome.command.empty() || !run.worker_failure().empty() ||
                           run.find(schedule.application)->last_work_s > *run.fault_at + kLastResponse);
@@ -118,6 +125,7 @@ class ApplicationTest {
     const auto began = std::chrono::steady_clock::now();
     if (run_baseline()) run_schedules();
     decide_verdict(report_.schedules);
+    for (std::string& note : notes_on_expected(report_.schedules)) report_.notes.push_back(std::move(note));
     report_.took = std::chrono::steady_clock::now() - began;
     report_.exit_status = exit_status();
     replace_file(folder_.json(), report_json(report_));
@@ -161,10 +169,10 @@ class ApplicationTest {
     ServedJob job{{program_, "serve", fs::absolute(folder_.schedule(schedule)), "--quiet", "--restart-worker", "--out",
                    fs::absolute(folder_.of_run(run, ""))},
                   folder_.of_run(run, ".log"),
-                  schedule == kBaseline ? options_.timeout : limit_ + planned.outage};
+                  schedule == kBaseline ? options_.timeout : limit_ + planned.schedule.outage};
     wire::TestPlan plan{.parent = ::getpid(),
                         .feed = planned.feed,
-                        .terminates_after_command = planned.terminates_after_command,
+                        .terminates_after_command = planned.schedule.terminates_after_command(),
                         .logs = fs::absolute(folder_.of_run(run, ""))};
     if (schedule != kBaseline) {
       plan.commits = baseline_.commits();
@@ -209,24 +217,38 @@ class ApplicationTest {
                              : Message{"test.use-port"};
   }
 
+  // The evidence of a stall that the client library may have caused, or "". A proven bug needs no second run.
+  std::string stall_in(const Run& run) const {
+    if (run.has_stalled()) return say("test.evidence.never-resumed");
+    if (!run.observed || run.schedule.name.empty()) return "";
+    std::string evidence;
+    for (const Bug& bug : find_bugs(run.schedule, *run.observed, baseline_, options_)) {
+      if (bug.is_proven) return "";
+      if (bug.may_be_in_library) evidence = bug.evidence;
+    }
+    return evidence;
+  }
+
   // `runs[i]` is a run of `schedules[i]`. A run that has stalled is repeated once, and the second one counts.
   void serve(const std::vector<std::string>& schedules, std::vector<Run>& runs,
              const std::function<void(std::size_t)>& done) {
     serve_once(schedules, runs, [&](std::size_t i) {
-      if (!runs[i].has_stalled()) done(i);
+      if (stall_in(runs[i]).empty()) done(i);
     });
     for (std::size_t i = 0; i < runs.size() && !stopped(); ++i) {
-      if (!runs[i].has_stalled()) continue;
+      const std::string stall = stall_in(runs[i]);
+      if (stall.empty()) continue;
       const fs::path log = folder_.of_run(runs[i].name, ".stalled.log");
       std::error_code ignored;  // only the note needs that log
       fs::rename(folder_.of_run(runs[i].name, ".log"), log, ignored);
       std::vector<Run> again{runs[i]};
-      const bool had_stalled = std::exchange(has_stalled_, true);
+      const bool had_stalled = std::exchange(has_stalled_, has_stalled_ || runs[i].has_stalled());
       serve_once({schedules[i]}, again, [](std::size_t) {});
       has_stalled_ = had_stalled;
       runs[i] = again.front();
-      if (!runs[i].has_stalled())
-        report_.notes.push_back(say("test.note.stalled", {{"name", runs[i].name}, {"log", log.string()}}));
+      if (stall_in(runs[i]).empty())
+        report_.notes.push_back(
+            say("test.note.stalled", {{"name", runs[i].name}, {"evidence", stall}, {"log", log.string()}}));
       if (!stopped()) done(i);
       if (runs[i].has_stalled() && schedules[i] == kBaseline) break;
     }
@@ -274,14 +296,17 @@ class ApplicationTest {
     const wire::RunOutcome& outcome = run.observed->outcome;
     const std::string failure = outcome.command.empty() ? run.observed->worker_failure() : outcome.command;
     result.recording = folder_.of_run(run.name, "");
-    result.bugs = find_bugs(schedule, *run.observed, baseline_, options_);
+    for (Bug& bug : find_bugs(schedule, *run.observed, baseline_, options_))
+      (bug.note ? result.expected : result.bugs).push_back(std::move(bug));
     if (has_proven_bug(result)) {
       result.status = Status::bug;
     } else if (run.end.timed_out) {
       result.detail = say("test.did-not-end", {{"time", *run.observed->timed_out}, {"log", result.log}});
     } else if (!outcome.feed.empty() || !(failure.empty() || wire::is_exit_status(failure))) {
       result.detail = say("test.ended-from-outside", {{"outcome", outcome.text()}, {"log", result.log}});
-    } else if (!took_effect(schedule, *run.observed)) {
+    } else if (has_stalled_in_library(result) && result.bugs.empty()) {
+      result.detail = say("test.stalled-in-library");
+    } else if (!took_effect(schedule, *run.observed, baseline_)) {
       const bool advises_feed =
           !options_.processes.worker.empty() && options_.processes.feeds.empty() && !baseline_.has_writer();
       result.detail = say(!failure.empty() ? "test.failed-before"
@@ -464,7 +489,9 @@ class ApplicationTest {
         result.detail = why_stopped();
         is_incomplete_ = true;
       }
-    const auto is_tested = [](const ScheduleResult& result) { return result.status != Status::not_tested; };
+    const auto is_tested = [](const ScheduleResult& result) {
+      return result.status != Status::not_tested || has_stalled_in_library(result);
+    };
     if (!is_incomplete_ && report_.schedules.front().status != Status::bug &&
         options_.only != std::vector<std::string>{kBaseline} &&
         std::none_of(report_.schedules.begin() + 1, report_.schedules.end(), is_tested))
@@ -477,14 +504,14 @@ class ApplicationTest {
     std::vector<Run> runs;
     for (const std::size_t i : due) {
       folder_.write_schedule(schedules[i].name, schedule_text(base_, schedules[i], &baseline_, options_));
-      runs.push_back({names.emplace_back(schedules[i].name), schedules[i].feed, schedules[i].terminates_after_command(),
-                      schedules[i].outage});
+      runs.push_back({names.emplace_back(schedules[i].name), schedules[i].feed, schedules[i]});
     }
     std::vector<std::size_t> missed;
     std::size_t ended = 0;
     serve(names, runs, [&](std::size_t i) {
       ScheduleResult& result = report_.schedules[due[i] + 1] = result_of(schedules[due[i]], runs[i]);
-      if (result.status == Status::not_tested && runs[i].succeeded() && !schedules[due[i]].needs)
+      if (result.status == Status::not_tested && runs[i].succeeded() && !schedules[due[i]].needs &&
+          !has_stalled_in_library(result))
         missed.push_back(due[i]);
       if (result.schedule.kind == "exhausted-retries" && result.status == Status::ok &&
           default_retry_time(runs[i].observed->find(result.schedule.application)->libraries) == 0s &&
@@ -492,7 +519,7 @@ class ApplicationTest {
         report_.notes.push_back(say("test.note.still-retries", {{"time", result.schedule.outage}}));
       for (const Bug& bug : result.bugs)
         has_stalled_ = has_stalled_ || (bug.is_proven && bug.id == "unfinished-worker");
-      if (result.status == Status::ok) fs::remove_all(std::exchange(result.recording, ""));
+      if (result.status == Status::ok && result.expected.empty()) fs::remove_all(std::exchange(result.recording, ""));
       progress({"test.progress.schedule",
                 {{"ended", ++ended},
                  {"all", due.size()},

@@ -152,9 +152,7 @@ class BugFinder {
     Bug* bug = add("redelivered", std::max(copies, surplus) + retried, now.name);
     if (may_merge) return guess(bug, {"test.confirm.output"});
     if (options_.unique_records) return;
-    if (now["committed_transactions"] == 0)
-      guess(bug, {"test.confirm.at-least-once"});
-    else if (now["commits_in_transactions"] != 0 && output_.varies())
+    if (now["committed_transactions"] == 0 || (now["commits_in_transactions"] != 0 && output_.varies()))
       guess(bug, {"test.confirm.unique-records"});
   }
 
@@ -196,9 +194,22 @@ class BugFinder {
       redelivered(now["extra_copies"] - proven);
     else if (now["received"] == 0 || run_.input_of(index_) <= baseline_.first.input_of(index_))
       equal_records(now["extra_copies"] - proven);
+    if (!has_fault() || options_.unique_records || output_.first["committed_transactions"] > 0) return;
     // The readers of such a relay must tolerate copies anyway, because each crash can make some.
-    if (has_fault() && !options_.unique_records && output_.first.is_at_least_once_worker())
-      for (std::size_t i = before; i < bugs_.size(); ++i) guess(&bugs_[i], {"test.confirm.relay-copies"});
+    for (std::size_t i = before; i < bugs_.size(); ++i) {
+      Bug& bug = bugs_[i];
+      if (!is_worker(now) && bug.id != "redelivered") continue;
+      guess(&bug, {"test.confirm.at-least-once"});
+      if (fault_explains(bug)) bug.note = {"test.note.at-least-once"};
+    }
+  }
+
+  // The copies need no error of the application. One that has transactions for other topics may want none at all.
+  bool fault_explains(const Bug& copies) const {
+    if (!copies.causes.shown.empty() || baseline_.first.applications[index_]["committed_transactions"] > 0)
+      return false;
+    const bool disturbs_sends = !schedule_.is_rebalance() && schedule_.kind != "rejected-commit";
+    return disturbs_sends || reads_again() || run_.has_restarted_worker;
   }
 
   void order(const std::vector<Output>& outputs) {
@@ -372,14 +383,20 @@ class BugFinder {
     const auto blame = [&](const char* evidence, const char* cure) {
       bug.evidence += " " + say(evidence);
       bug.causes = {.general = say(cure)};
+      bug.may_be_in_library = true;
       guess(&bug, {"test.confirm.library"});
     };
-    if (worker["owes_offsets"] != 0 && uses("librdkafka"))
+    if (worker["owes_offsets"] != 0 && uses("librdkafka")) {
       blame("test.evidence.owes-offsets", "test.cure.owes-offsets");
-    else if (run_.of_groups(worker, "never_resumed") > 0 && uses("kafka-python"))
+      // One call of the library sends both requests. The application can also cause the other two stalls.
+      if (has_fault()) bug.note = {"test.note.in-library", {{"cure", Message{"test.cure.owes-offsets"}}}};
+    } else if (run_.of_groups(worker, "never_resumed") > 0 && uses("kafka-python")) {
       blame("test.evidence.never-resumed", "test.cure.never-resumed");
-    else if (schedule_.stops_broker() && run_.neglects_partitions(worker))
+    } else if (schedule_.stops_broker() && run_.neglects_partitions(worker)) {
       blame("test.evidence.lost-broker", "test.cure.lost-broker");
+    } else if (schedule_.stops_broker() && !bug.is_proven && baseline_.has_finished_input()) {
+      bug.may_be_in_library = true;  // KafkaJS 2.2.4 can keep sending its commits to the old coordinator
+    }
   }
 
   std::int64_t expected_lines() const { return std::min(baseline_.first.witnessed, baseline_.second.witnessed); }

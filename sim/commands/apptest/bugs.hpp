@@ -1,4 +1,5 @@
-// Decides which bugs a run shows. What the requests prove is a bug; a guess is a warning.
+// Decides which bugs a run shows. What the requests prove is a bug; a guess is a warning. What a correct application
+// cannot avoid is a note.
 #pragma once
 
 #include <string>
@@ -20,6 +21,8 @@ struct Bug {
   int rank = 0;            // its place in the verdict, from 1; 0 if another run stands for it
   std::vector<std::string> also{};  // with a rank: the other schedules that it stands for
   std::string group{};  // of a bug in the order of commits
+  Message note{};       // why a correct application also has it; it is then neither a bug nor a warning
+  bool may_be_in_library = false;  // it is a stall that a client library is known to cause now and then
 };
 
 std::vector<std::string> bug_ids();

@@ -44,6 +44,10 @@ struct Conduct {
   bool has_no_commits() const {
     return usual["received"] > 0 && usual["offset_commits"] + usual_at_once["offset_commits"] == 0;
   }
+  // It has written the first quarter of the feed before most faults, so fewer copies show a stored position.
+  bool may_start_over() const {
+    return has_no_commits() && 4 * (now["stored"] + now["extra_copies"] - usual["stored"]) >= usual["stored"];
+  }
   bool changes_group() const { return now.groups.size() > usual.groups.size(); }
   // A record that never gets its witness line may have been dropped, so only a late line proves an early commit.
   bool commits_before_lines() const { return without_faults("late_lines") > 0; }
@@ -53,7 +57,9 @@ struct Conduct {
     return in_run("unprocessed_first") > 0 && 2 * without_faults("unprocessed_first") > without_faults("unprocessed");
   }
   bool drops_after_restart() const { return is_killed() && in_run("unprocessed_first") > in_run("unprocessed_last"); }
-  bool commits_before_kill() const { return is_killed() && !is_terminated() && in_run("unprocessed_last") > 0; }
+  bool commits_before_kill() const {
+    return !has_no_commits() && is_killed() && !is_terminated() && in_run("unprocessed_last") > 0;
+  }
   bool commits_ahead() const {
     return in_run("premature_commits") > 0 ||
            std::any_of(now.groups.begin(), now.groups.end(),
@@ -83,7 +89,8 @@ struct Conduct {
                        usual["commit_lead"] + usual_at_once["commit_lead"] > 0;
     return !sends_offsets() && has_fewer() && (leads || follows(usual) || follows(usual_at_once));
   }
-  bool resets_forward() const { return now["resets_forward"] != 0 && (skips() || reads_once()); }
+  // The requests of a reset and of a seek to an offset from another store look the same.
+  bool resets_forward() const { return !has_no_commits() && now["resets_forward"] != 0 && (skips() || reads_once()); }
   bool skips() const { return run.of_groups(now, "skipped") > without_fault.of_groups(usual, "skipped"); }
   bool stops_reading() const { return now["unread"] > usual["unread"]; }
   bool has_fewer() const { return now["stored"] - now.equal_copies() < usual["stored"] || now["abandoned"] > 0; }
@@ -163,7 +170,9 @@ constexpr CureRow kCureRows[] = {
     {"unfinished-send missing check-failed", Grounds::shown, &Conduct::drops_unfinished, "test.cure.answer-unfinished",
      Cure::errors},
 
-    {"skipped unprocessed missing check-failed", Grounds::shown, &Conduct::changes_group, "test.cure.new-group"},
+    {"skipped unprocessed missing redelivered check-failed", Grounds::shown, &Conduct::changes_group,
+     "test.cure.new-group"},
+    {"redelivered", Grounds::shown, &Conduct::may_start_over, "test.cure.starts-over"},
     {"skipped unprocessed missing check-failed", Grounds::shown, &Conduct::resets_forward, "test.cure.reset",
      Cure::reset},
     {"unprocessed missing check-failed", Grounds::shown, &Conduct::skips, "test.cure.skipped"},
@@ -193,7 +202,7 @@ constexpr CureRow kCureRows[] = {
     {"backward-commit", Grounds::general, &Conduct::uses_kafka_python, "test.cure.backward-commit-or-loop"},
     {"redelivered check-failed", Grounds::shown, &Conduct::commits_backwards, "test.cure.backward-commit"},
     {"check-failed", Grounds::general, &Conduct::has_no_fault, "test.cure.check-without-fault"},
-    {"unprocessed missing check-failed", Grounds::general, &Conduct::has_no_commits, "test.cure.own-offsets"},
+    {"skipped unprocessed missing check-failed", Grounds::general, &Conduct::has_no_commits, "test.cure.own-offsets"},
     {"unprocessed missing", Grounds::possible, &Conduct::is_terminated, "test.cure.at-sigterm"},
     {"unprocessed missing", Grounds::possible, &Conduct::is_rebalanced, "test.cure.at-rebalance"},
     {"unprocessed missing", Grounds::possible, &Conduct::gives_up_partitions, "test.cure.at-revocation"},

@@ -25,6 +25,7 @@ enum class Concerns : std::uint8_t {
   // These need --worker.
   committing_worker,
   member_worker,
+  classic_worker,
   relaying_worker,
   any_worker,
   worker
@@ -41,9 +42,9 @@ struct ScheduleRow {
 // APP is the application. WRITES holds after a third of its records, LAST_WRITES after four fifths, and READS with its
 // first fetched record. AIMED holds with the commit for which the feed keeps records in progress. BUSY is a moment at
 // which the worker works on the burst of the feed. So is AT_RISK, unless the worker commits records before their
-// witness lines: it is such a commit then. Each holds before a broker gets that request. The targets name no topic and
-// no group, because many tests choose new names in each run. A short `hold` lets even a single request meet the fault
-// that follows.
+// witness lines: it is such a commit then. COMMITS holds with the first commit, or with READS if there is none. Each
+// holds before a broker gets that request. The targets name no topic and no group, because many tests choose new names
+// in each run. A short `hold` lets even a single request meet the fault that follows.
 constexpr std::string_view kCaught = "held(fault) >= 1";
 constexpr ScheduleRow kScheduleRows[] = {
     // The two longest schedules come first, so that the other ones run beside them.
@@ -118,6 +119,12 @@ constexpr ScheduleRow kScheduleRows[] = {
      "",
      {"{ id: fault, when: BUSY, remove_members: APP }"},
      wire::FeedMode::burst},
+    // A member gets this error when another one joins. It can still commit when its partitions are revoked.
+    {"graceful-rebalance",
+     Concerns::classic_worker,
+     "",
+     {"{ when: COMMITS, lasting: 400ms, reject: Heartbeat, error: REBALANCE_IN_PROGRESS, from: [APP], count: 1 }"},
+     wire::FeedMode::slow},
     {"kill-after-commit",
      Concerns::committing_worker,
      "",
@@ -201,7 +208,10 @@ std::string_view lacks(const ScheduleRow& row, const Habits& habits) {
       return unless(has_group || has_transactions, reads ? "test.lacks.group" : "test.lacks.reads");
     case Concerns::member:
     case Concerns::member_worker:
+    case Concerns::classic_worker:
       if (has_group && application["joins_group"] == 0) return "test.lacks.members";
+      if (has_group && row.concerns == Concerns::classic_worker && application["joins_classic_group"] == 0)
+        return "test.lacks.classic";
       return unless(has_group, reads ? "test.lacks.group" : "test.lacks.reads");
     case Concerns::committer:
     case Concerns::committing_worker:
@@ -302,6 +312,7 @@ Schedule schedule_of(const ScheduleRow& row, const Habits& habits, const std::st
       {"AIMED", "offset_commits(" + application.name + ") >= " + std::to_string(commit)},
       {"MOMENT", early ? "1ms" : "100ms"},
       {"BEGINS", begins},
+      {"COMMITS", application["offset_commits"] > 0 ? "offset_commits(" + application.name + ") >= 1" : reads},
       {"COMMIT", application["commits_in_transactions"] != 0 ? "TxnOffsetCommit" : "OffsetCommit"},
       {"REFUSAL", commit_error_for(application)},
       {"REJECTIONS", std::to_string(rejections)},

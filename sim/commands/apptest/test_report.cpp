@@ -106,6 +106,7 @@ std::string junit_case(const ScheduleResult& result) {
     text += std::string{result.status == Status::error ? "      <error" : "      <skipped"} + " message=\"" +
             xml(result.detail) + "\"/>\n";
   if (result.status == Status::reported) guessed.add("", 0, result.detail);
+  for (const Bug& bug : result.expected) guessed.add("", 0, bug.note.text() + " " + bug.evidence);
   if (!guessed.text.empty()) text += "      <system-out>" + xml(guessed.text) + "</system-out>\n";
   return text + "    </testcase>\n";
 }
@@ -198,6 +199,10 @@ std::string report_json(const TestReport& report) {
                    {"evidence", bug.evidence},
                    {"cure", bug.cure},
                    {"confirm", JsonScalar::or_null(bug.is_proven ? "" : bug.confirmation.text())}},
+                  false);
+    });
+    json.key("expected").list(result.expected, [&](const Bug& bug) {
+      json.record({{"id", bug.id}, {"count", bug.count}, {"evidence", bug.evidence}, {"reason", bug.note.text()}},
                   false);
     });
     json.end_object();

@@ -16,7 +16,8 @@ struct ScheduleResult {
 
   Schedule schedule;
   Status status = Status::not_tested;
-  std::vector<Bug> bugs{};
+  std::vector<Bug> bugs{};      // with the warnings
+  std::vector<Bug> expected{};  // those with a Bug::note
   std::string detail{};  // why it is not tested, or how the command has failed
   Duration took{};
   std::string file{}, log{}, recording{};  // empty if there is none

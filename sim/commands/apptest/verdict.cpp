@@ -104,4 +104,27 @@ void decide_verdict(Schedules& schedules) {
   for (int rank = 1; add_finding(schedules, rank);) ++rank;
 }
 
+std::vector<std::string> notes_on_expected(const Schedules& schedules) {
+  std::vector<std::string> notes;
+  for (const std::string& id : bug_ids()) {
+    const Bug* largest = nullptr;
+    std::string where;
+    std::vector<std::string> names;
+    for (const ScheduleResult& result : schedules)
+      for (const Bug& bug : result.expected) {
+        if (bug.id != id) continue;
+        if (!has_element(names, result.schedule.name)) names.push_back(result.schedule.name);
+        if (largest != nullptr && bug.count <= largest->count) continue;
+        largest = &bug;
+        where = result.schedule.name;
+      }
+    if (largest == nullptr) continue;
+    std::erase(names, where);
+    notes.push_back(
+        say("test.note.finding",
+            {{"why", largest->note}, {"evidence", largest->evidence}, {"name", where}, {"also", names}, {"id", id}}));
+  }
+  return notes;
+}
+
 }  // namespace kafkasim::sim::apptest

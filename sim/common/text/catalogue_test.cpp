@@ -29,6 +29,7 @@ std::span<const Template> test_templates() {
       {"test.schedule.kill-before-commit", "the worker is killed, and its last commit does not arrive"},
       {"test.schedule.kill-after-fetch", "the worker is killed after a fetch"},
       {"test.schedule.rebalance-during-work", "the members are removed from their groups while the worker is busy"},
+      {"test.schedule.graceful-rebalance", "a rebalance revokes the partitions, and the worker can still commit"},
       {"test.schedule.kill-during-work", "the worker is killed while it is busy"},
       {"test.schedule.sigterm-during-work", "the worker gets SIGTERM while it is busy"},
       {"test.schedule.sigterm-after-command", "the worker gets SIGTERM right after the command has ended"},
@@ -91,13 +92,11 @@ std::span<const Template> test_templates() {
        "The worker sends its offsets to its transactions, and the requests do not show why it wrote more. Compare the "
        "offsets of each transaction with the input of its records."},
       {"test.confirm.at-least-once",
-       "This is normal for an at-least-once relay; --ignore redelivered hides it. If it must not happen, add "
-       "--unique-records."},
-      {"test.confirm.relay-copies",
-       "A service without transactions also writes copies if its input is redelivered or retried, so its readers must "
-       "tolerate them. "
-       "If there "
-       "must be no copy, add --unique-records."},
+       "An at-least-once service may write copies, but this one writes more than the fault requires. If there must be "
+       "no copy, add --unique-records."},
+      {"test.cure.starts-over",
+       "The worker commits no offset to Kafka, and it repeated at least a quarter of its output. Does it read from the "
+       "beginning at each start? Commit or store the offset of each processed batch."},
       {"test.bug.reordered", "retries change the order of records"},
       {"test.evidence.reordered", "The logs have {count:record} of {of} after later ones."},
       {"test.cure.reordered", "Only an idempotent producer keeps the order in a retry."},
@@ -201,8 +200,9 @@ std::span<const Template> test_templates() {
        "is "
        "acknowledged?"},
       {"test.cure.own-offsets",
-       "The worker commits no offset to Kafka, so the requests do not show how it chooses where to resume. Compare "
-       "that offset with the last record whose result it had stored."},
+       "The worker commits no offset to Kafka, so the requests do not show how it chooses where to resume. It must "
+       "store an offset only after its record is processed, and resume exactly at the next record. If it stores no "
+       "offset, auto.offset.reset=latest skips records at each start."},
       {"test.cure.new-group",
        "The worker used another group id after its restart, so it had no committed offset. Use the same group id at "
        "each start."},
@@ -392,6 +392,7 @@ std::span<const Template> test_templates() {
       {"test.lacks.service", "The application is not a service that only writes."},
       {"test.lacks.group", "The application uses no consumer group."},
       {"test.lacks.members", "The application assigns its partitions itself, so its group has no members."},
+      {"test.lacks.classic", "The application does not use the classic group protocol."},
       {"test.lacks.commits", "The application commits no offsets to Kafka."},
       {"test.needs.worker", "Run the consumer with --worker COMMAND, so that kafkasim controls its process."},
       {"test.needs.witness",
@@ -400,6 +401,7 @@ std::span<const Template> test_templates() {
       {"test.no-result", "The run gave no result[: {error}]. See {log}."},
       {"test.did-not-end", "The application did not end within {time}; see {log}."},
       {"test.ended-from-outside", "The run did not end normally ({outcome}); see {log}."},
+      {"test.stalled-in-library", "The client library stalled, so the output could not be judged."},
       {"test.no-effect", "The fault met no work in progress."},
       {"test.no-effect-on-worker", "The fault met no work in progress. --feed paces the input so that it does."},
       {"test.failed-before", "The application failed before the fault; see {log}."},
@@ -445,8 +447,13 @@ std::span<const Template> test_templates() {
       {"test.note.no-output", "Topic {topic} is not judged, because the worker also writes to it without input."},
       {"test.note.rare-output", "Topic {topic} is not judged, because only one run without faults wrote to it."},
       {"test.note.stalled",
-       "{name}: a consumer stalled before its first fetch, but not when the run was repeated. Only the second run "
-       "counts. The client library or your rebalance listener can cause such a stall; see {log}."},
+       "{name}: a consumer stalled, but not when the run was repeated. {evidence} Only the second run counts. The "
+       "client library or your code can cause such a stall; see {log}."},
+      {"test.note.finding", "{why} {evidence} This happened in {name}[, and also in {also}]. Its id is {id}."},
+      {"test.note.at-least-once",
+       "Copies after a fault are normal for an at-least-once service, so its readers must tolerate them. If there must "
+       "be none, add --unique-records."},
+      {"test.note.in-library", "The worker stalled inside its client library. {cure}"},
       {"test.note.still-retries",
        "The client still retried after an outage of {time}. To see what the application does when a send times out, "
        "lower the delivery timeout of the client, or raise --outage."},

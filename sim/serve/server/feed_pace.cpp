@@ -25,8 +25,10 @@ Instant FeedPace::next_step(const FeedProgress& progress) const {
     return std::max(stepped_at_, progress.fault_ends) + kLongestWait;
   if (mode_ == FeedMode::burst && percent_ == kAfterBurst && progress.fault_begins == kNever)
     return stepped_at_ + kLongestWait;
-  if (!progress.commits) return stepped_at_ + 100ms;
-  const bool aims = aims_ && mode_ != FeedMode::burst && (mode_ == FeedMode::steady || progress.fault_begins == kNever);
+  const Duration step = mode_ == FeedMode::slow && percent_ > kBeforeFirstCommit ? 350ms : 100ms;
+  if (!progress.commits) return stepped_at_ + step;
+  const bool aims =
+      aims_ && (mode_ == FeedMode::steady || (mode_ == FeedMode::after_fault && progress.fault_begins == kNever));
   const std::int64_t awaited = percent_ == kBeforeFirstCommit            ? 1
                                : aims && percent_ == kBeforeSecondCommit ? 2
                                : aims && percent_ == kBeforeLastTenth    ? kAimedCommit
@@ -34,7 +36,7 @@ Instant FeedPace::next_step(const FeedProgress& progress) const {
   if (commits_ + 1 == awaited) return stepped_at_ + kLongestWait;
   if (aims && commits_ + 1 == kAimedCommit && percent_ >= kBeforeSecondCommit && percent_ < kBeforeLastTenth)
     return last_commit_ + (last_commit_ - commit_before_) - kLeads[(percent_ - kBeforeSecondCommit) / 5];
-  return stepped_at_ + 100ms;
+  return stepped_at_ + step;
 }
 
 std::size_t FeedPace::records_due(const FeedProgress& progress) {
@@ -48,8 +50,7 @@ std::size_t FeedPace::records_due(const FeedProgress& progress) {
     stepped_at_ = progress.now;
   }
   const std::size_t due = (records_ * static_cast<std::size_t>(percent_) + 99) / 100;
-  const bool keeps_last_record =
-      (mode_ == FeedMode::after_fault || mode_ == FeedMode::burst) && percent_ < 100 && records_ > 1;
+  const bool keeps_last_record = mode_ != FeedMode::steady && percent_ < 100 && records_ > 1;
   return keeps_last_record ? std::min(due, records_ - 1) : due;
 }
 

@@ -16,6 +16,7 @@ enum class FeedMode : std::uint8_t {
   at_once,      // the worker meets the largest backlog that a fault can cause
   after_fault,  // as `steady`, but the last tenth waits until the worker has met the fault
   burst,        // as `after_fault`, but half of the records come at once, so that the fault meets work in progress
+  slow,         // as `after_fault`, but the records after the first quarter span the default heartbeat.interval.ms
 };
 
 /// How the worker commits in the runs without faults.
