@@ -126,6 +126,8 @@ kafkasim_test(monitoring ${python} ${here}/commands/monitoring/check.py ${progra
 file(GLOB why_cases ${here}/why/cases/[a-c]*.yaml)  # tests/soak has all cases
 kafkasim_test(why ${python} ${here}/why/check --program ${program} ${why_cases})
 kafkasim_test(same_figures ${python} ${here}/commands/figures/check ${program} --seeds 1..1)
+kafkasim_test(same_numbers ${python} ${here}/scenarios/same_numbers.py ${program}
+              ${PROJECT_SOURCE_DIR}/scenarios/groups/rolling-deploy.yaml)
 kafkasim_test(recount ${python} ${here}/commands/recount/check ${program} --seeds 1..3
               ${here}/commands/recount/mixed-isolation-levels.yaml)
 kafkasim_test(reality ${python} ${here}/reality/compare.py --check leader-crash.acks-1.01 --program ${program})

@@ -48,9 +48,8 @@ def value_at(curve, time):
 
 
 class Run:
-    def __init__(self, folder, summary):
-        self.folder, self.summary = folder, cells(summary)
-        self.has_totals = "totals of all instances" in summary
+    def __init__(self, folder, summary, resends_after_a_timeout):
+        self.folder, self.summary, self.resends_after_a_timeout = folder, cells(summary), resends_after_a_timeout
         self.result = json.loads((folder / "result.json").read_text())
         self.page = json.loads((folder / "page.json").read_text())
         self.shown = {label: one["value"] for label, one in self.result.get("shown_values", {}).items()}
@@ -71,12 +70,12 @@ class Run:
         highest = peak(samples)
         self.check(figure, place, highest <= (exact or 0) + within, exact, highest)
 
-    def in_summary(self, figure, client, label, reference):
-        """The reference covers the whole run, so a row with the start-up takes precedence."""
-        text = (printed_value(self.summary, f"{label}, with start-up", client)
-                or printed_value(self.summary, label, client))
-        if text not in (None, "-"):
-            self.same(figure, f"summary, {label} of {client}", reference, *number(text))
+    def in_summary(self, figure, client, label, reference, after_start_up=None):
+        """The reference covers the whole run. Its row has the suffix "with start-up" if the plain row differs."""
+        plain, whole = (printed_value(self.summary, row, client) for row in (label, f"{label}, with start-up"))
+        for text, value in ((whole or plain, reference), (plain, after_start_up)):
+            if text not in (None, "-"):
+                self.same(figure, f"summary, {label} of {client}", value, *number(text))
 
     def scraped_lag(self):
         """{group: {time: [lag of each partition]}}"""
@@ -95,7 +94,7 @@ def compare_lag(run):
     for kind in ("lag", "committed_lag"):
         for group, lag in run.result[kind].items():
             later = run.result.get("after_start_up", {}).get(group, {}).get(f"peak_{kind}", lag["peak"])
-            run.in_summary(kind, group, f"{kind.replace('_', ' ')}, peak", later if kind == "lag" else lag["peak"])
+            run.in_summary(kind, group, f"{kind.replace('_', ' ')}, peak", lag["peak"], later)
             run.same(kind, f"max({kind}({group}))", lag["peak"], run.shown.get(f"max({kind}({group}))"))
             run.same(kind, f"report, {group}", lag["peak"], run.page[kind][group]["peak"])
             run.same(kind, f"{kind}.csv, {group}", lag["peak"], peak(run.series[kind][group]))
@@ -121,10 +120,10 @@ def compare_counts(run):
         counts = run.result["records"][producer]
         for figure, label in (("acked", "records acknowledged"), ("lost", "acknowledged, then lost"),
                               ("duplicated", "duplicates in the log")):
-            # The summary can have one row with the total of all instances.
+            # The summary has one row with the total of all instances.
             instances = [other[figure] for name, other in run.result["records"].items()
                          if name.rpartition("/")[0] == producer.rpartition("/")[0] != ""]
-            run.in_summary(figure, producer, label, sum(instances) if run.has_totals and instances else counts[figure])
+            run.in_summary(figure, producer, label, sum(instances) if instances else counts[figure])
             run.same(figure, f"{figure}({producer})", counts[figure], run.shown.get(f"{figure}({producer})"))
             run.same(figure, f"report, {producer}", counts[figure], of["counts"][figure])
             run.same(figure, f"records.csv, {producer}", counts[figure],
@@ -136,7 +135,9 @@ def compare_counts(run):
         run.check("acked", f"classes of {producer}",
                   counts["sent"] == counts["acked"] + counts["failed"] + counts["indeterminate"], counts)
         sent_again = counts["sent"] - sum(counts[key] for key in ("in_log", "removed", "lost", "lost_unacked"))
-        run.check("lost", f"classes of {producer}", 0 <= sent_again <= counts["failed_in_log"], counts)
+        # After a timeout of the application, the log gets a second copy although no send has failed.
+        copies = counts["failed_in_log"] + (counts["duplicated"] if run.resends_after_a_timeout else 0)
+        run.check("lost", f"classes of {producer}", 0 <= sent_again <= copies, counts)
     for group, of in run.page["delivery"].items():
         for figure, label in (("delivered", "records delivered"), ("redelivered", "redeliveries"),
                               ("skipped", "skipped, never delivered")):
@@ -247,7 +248,7 @@ def check_lesson(program, lesson):
             if done.returncode != 0:
                 differences.append(f"{lesson.stem} {variant}: status {done.returncode}: {done.stderr}")
                 continue
-            run = Run(next(out.rglob("page.json")).parent, done.stdout)
+            run = Run(next(out.rglob("page.json")).parent, done.stdout, "resend.after" in str(scenario))
             for compare in (compare_lag, compare_counts, compare_not_replicated, compare_outages, compare_pauses,
                             compare_latency):
                 compare(run)
