@@ -6,6 +6,7 @@ kafkasim_test_program(kafkasim_chaos
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 kafkasim_test(chaos kafkasim_chaos --seeds 1..16)
+kafkasim_test(chaos_recovery_with_a_queue kafkasim_chaos --seeds 36415171603)
 kafkasim_test(chaos_deliveries kafkasim_chaos --deliveries --seeds 1..30)
 kafkasim_test(chaos_deliveries_reused_offsets kafkasim_chaos --deliveries --seeds 29453691449)
 kafkasim_test(chaos_coverage ${KAFKASIM_PYTHON} ${here}/coverage $<TARGET_FILE:kafkasim>)

@@ -341,8 +341,10 @@ void add_recovery_and_controller_racks(Draft& draft, std::uint64_t seed) {
   Draws draws{Draws{~seed}.next()};
   if (draft.has("cluster", "racks:") && draft.has("cluster", "controllers:") && !draft.has("cluster", "combined:"))
     draft.add_key("cluster", "controllers.rack: " + draws.word({"a", "[a, b]"}));
-  if (draws.one_in(2))
-    draft.add_key_at_top("recovery: { " + draws.word({"wait: 15s", "limits: { p1: 2s }"}) + " }");
+  if (!draws.one_in(2)) return;
+  const std::string key = draws.word({"wait: 15s", "limits: { p1: 2s }"});
+  // The traffic cannot wait for the clients of a queue.
+  if (!key.starts_with("wait") || !draft.contains("queue: ")) draft.add_key_at_top("recovery: { " + key + " }");
 }
 
 }  // namespace
