@@ -39,7 +39,7 @@ void write_reviewed_run(JsonWriter& json, const Design& design, const ReviewedRu
     json.record({{"goal", design.goals[failure.goal].name}, {"measured", failure.measured}});
   });
   json.key("figures").list(run.outcome.figures, [&](const FigureValue& value) {
-    const JsonText amount{is_not_recovered(value) ? json_string("not recovered") : number_of_figure(value)};
+    const JsonText amount{is_not_recovered(value) ? json_string(kNotRecoveredText) : number_of_figure(value)};
     json.record({{"name", row_of(value.figure).name},
                  {"role", JsonScalar::or_null(name(value.role))},
                  {"client", JsonScalar::or_null(value.client)},
@@ -129,7 +129,7 @@ std::string csv_lines_of_run(const std::string& start, const Design& design, con
   for (const FigureValue& value : run.outcome.figures)
     text += prefix + ",figure," + std::string{row_of(value.figure).name} + "," + csv_field(value.client) + "," +
             std::string{unit_of_figure(value.figure)} + "," +
-            (is_not_recovered(value) ? "not recovered" : number_of_figure(value)) + "\n";
+            (is_not_recovered(value) ? kCsvInfinity : number_of_figure(value)) + "\n";
   return text;
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/commands/sweep/statistics.hpp"
+#include "sim/common/text/csv.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 
@@ -107,8 +108,6 @@ std::string decimal_text(double number) {
   return text == "-0" ? "0" : text;
 }
 
-std::string measure_text(double value) {
-  return value == kNotRecoveredMillis ? kNotRecoveredText : decimal_text(value);
-}
+std::string measure_text(double value) { return value == kNotRecoveredMillis ? kCsvInfinity : decimal_text(value); }
 
 }  // namespace kafkasim::sim

@@ -37,7 +37,7 @@ std::string amount_text(std::int64_t amount, const UnitNumber& model);
 
 /// A number as the files of a sweep have it: at most six decimals, no exponent and no trailing zeros.
 std::string decimal_text(double number);
-/// The decimal text of a measured value, or "not recovered".
+/// A measured value as a CSV field.
 std::string measure_text(double value);
 
 }  // namespace kafkasim::sim

@@ -8,6 +8,9 @@
 
 namespace kafkasim::sim {
 
+/// The recovery time of a client that has not recovered. Unlike words, it keeps its column numeric for most readers.
+inline constexpr const char* kCsvInfinity = "Inf";
+
 /// Returns `text` as one field, quoted if necessary. Control characters are escaped. Text that a spreadsheet would read
 /// as a formula gets a leading apostrophe.
 std::string csv_field(std::string_view text);

@@ -6,6 +6,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
+#include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/median.hpp"
 
@@ -34,7 +35,8 @@ std::string text_of_cell(const TableCell& cell) {
 
 std::string plain_text_of_cell(const TableCell& cell) {
   const Value& value = cell.value;
-  if (!value.is_number() || value.is_not_recovered()) return value.is_none() ? "" : text_of_cell(cell);
+  if (value.is_not_recovered()) return kCsvInfinity;
+  if (!value.is_number()) return value.is_none() ? "" : text_of_cell(cell);
   if (value.kind != Value::Kind::duration && value.divisor == 1) return std::to_string(value.number);
   std::string text = value.kind == Value::Kind::duration
                          ? millis_text(Duration{value.number})

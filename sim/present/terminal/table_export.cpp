@@ -17,7 +17,8 @@ constexpr std::size_t kCsvTextColumns = 5;
 
 // A negative number needs no protection from spreadsheets.
 bool is_plain_number(std::string_view text) {
-  return text.find_first_not_of("0123456789.", text.starts_with('-') ? 1 : 0) == std::string_view::npos;
+  return text == kCsvInfinity ||
+         text.find_first_not_of("0123456789.", text.starts_with('-') ? 1 : 0) == std::string_view::npos;
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 import csv
 import io
 import json
+import math
 import re
 import subprocess
 from pathlib import Path
@@ -76,8 +77,19 @@ def test_a_sweep_of_one_run_has_the_table_of_that_run(scenario: str) -> None:
     assert list(sweep.items()) == list(run.items())
     measures = json.loads(kafkasim("sweep s.yaml --seeds 1 --json", scenario).stdout)["measures"]
     assert {name: measures[name] for name in run} == {
-        name: row["value"] if row["value"] == "not recovered" else json.loads(row["value"] or "null")
+        name: "not recovered" if row["value"] == "Inf" else json.loads(row["value"] or "null")
         for name, row in run.items()}
+
+
+def test_a_client_that_has_not_recovered_has_an_infinite_time_in_each_csv_file() -> None:
+    scenario = CRASH.replace("at: 2s", "at: 15s")
+    for _ in range(2):  # the second run must recognize the table as its own
+        kafkasim("run s.yaml --table run.csv", scenario)
+    kafkasim("sweep s.yaml --seeds 2 --table sweep.csv --out out", scenario)
+    for file, name, column in (("run.csv", "metric", "value"), ("sweep.csv", "metric", "value"),
+                               ("out/runs.csv", "measure", "value"), ("out/summary.csv", "measure", "mean")):
+        values = {row[name]: float(row[column] or "nan") for row in csv.DictReader(io.StringIO(Path(file).read_text()))}
+        assert values["recovery(app)"] == math.inf, file
 
 
 def test_the_rows_of_a_mirror_do_not_replace_those_of_the_summary() -> None:
