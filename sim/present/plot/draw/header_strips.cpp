@@ -115,15 +115,15 @@ class RowPacker {
   // A label gets a second line if it can neither start nor end with its bar, or if that keeps it before the next event.
   std::vector<std::string> lines_of(const std::string& text, const Extent& bar) const {
     const double length = text_width(text);
-    double room = std::max({width_ + kOverhang - bar.left, bar.right, 0.7 * width_});
+    double space = std::max({width_ + kOverhang - bar.left, bar.right, 0.7 * width_});
     for (const HeaderItem& event : events_)
       for (const TimeBar& next : event.bars)
         if (const double free = em_at(next.begin) - bar.left; em_at(next.begin) > bar.right && free > 0.65 * length)
-          room = std::min(room, free);
-    if (length <= room) return {text};
-    if (const std::size_t end = text.find("; "); end != std::string::npos && room > 0.65 * length)
+          space = std::min(space, free);
+    if (length <= space) return {text};
+    if (const std::size_t end = text.find("; "); end != std::string::npos && space > 0.65 * length)
       return {text.substr(0, end + 1), text.substr(end + 2)};
-    return wrapped_items({text}, std::min(room, 0.75 * length));
+    return wrapped_items({text}, std::min(space, 0.75 * length));
   }
 
   bool place(const HeaderItem& item, const std::string& text, std::size_t max_rows,
@@ -217,18 +217,18 @@ std::vector<Panel> figure_strips(const std::vector<ChartColumn>& columns, double
   // A figure has the same height in all columns. It breaks before its amount if one of them lacks the space.
   double top = 0;
   for (std::size_t number = 0; number < columns.front().figures.size(); ++number) {
-    const double room = (width + 1) / (number == 0 ? kBoldWidth : 1);
+    const double space = (width + 1) / (number == 0 ? kBoldWidth : 1);
     bool fits = true;
-    for (const ChartColumn& column : columns) fits = fits && text_width(column.figures[number].text) <= room;
+    for (const ChartColumn& column : columns) fits = fits && text_width(column.figures[number].text) <= space;
     double bottom = top;
     for (std::size_t i = 0; i < columns.size(); ++i) {
       const Caption& figure = columns[i].figures[number];
       const std::size_t colon = figure.text.rfind(": ");
-      const bool breaks = !fits && colon != std::string::npos && text_width(figure.text.substr(0, colon + 1)) <= room;
+      const bool breaks = !fits && colon != std::string::npos && text_width(figure.text.substr(0, colon + 1)) <= space;
       double y = top;
       for (const std::string& line : breaks
                                          ? std::vector{figure.text.substr(0, colon + 1), figure.text.substr(colon + 2)}
-                                         : wrapped_items({figure.text}, room)) {
+                                         : wrapped_items({figure.text}, space)) {
         strips[i].labels.push_back({0, y + kFigureLine / 2, line, figure.colour,
                                     number == 0 ? TextLabel::Style::bold : TextLabel::Style::plain});
         y += kFigureLine;
