@@ -67,6 +67,7 @@ constexpr Template kWarningTemplates[] = {
     {"warning.missed", "the expectation '{text}' fails. {reason}"},
     {"warning.shown", "'{text}' can mislead: {difference}"},
     {"warning.only.one-way", "{metric}() counts only one of the ways in which a group can miss records", "metric"},
+    {"warning.only.no-failures", "{metric}() leaves out the records that are skipped after a failure", "metric"},
     {"warning.only.topics", "{metric}() without an argument leaves out queues", "metric"},
     {"warning.only.log", "{metric}() looks only at the log, and not at the consumers", "metric"},
     {"warning.only.partition-log", "{metric}() looks only at the log of each partition, and not at the consumers",

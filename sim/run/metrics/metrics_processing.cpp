@@ -163,8 +163,8 @@ constexpr Name kProcessingMetrics[] = {
      processing_count<WorkAct::known, &WorkIncident::distinct>},
     {"never_processed", "G, tp?", Measure::state, Dimension::count, domain::consumers | domain::groups,
      "The number of records that poll() returned, that no member has finished or still holds, and that the group will "
-     "not receive again. Before the end of the run, it has only the committed records that a process held when it "
-     "ended.",
+     "not receive again. It leaves out those of `given_up` and `dead_lettered`. Before the end of the run, it has only "
+     "the committed records that a process held when it ended.",
      never_processed},
     {"missed", "consumer", Measure::counter, Dimension::count, kWork,
      "The number of records of its topics that an application never received, because poll() returned them to another "

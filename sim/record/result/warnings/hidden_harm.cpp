@@ -69,7 +69,11 @@ std::vector<RelatedMetric> related_metrics(std::string_view metric) {
 }
 
 // Whose harm a form shows. An expectation fails if it misses its own harm, and otherwise gets a warning.
-enum class HarmOwner : std::uint8_t { own_metric, other_metric };
+enum class HarmOwner : std::uint8_t {
+  own_metric,
+  own_name,  // another metric counts it, but the name of the written one describes it too
+  other_metric,
+};
 
 // A high value of these is no harm.
 constexpr std::string_view kProgressMetrics = " throughput acked delivered processed ";
@@ -78,6 +82,7 @@ constexpr std::string_view kProgressMetrics = " throughput acked delivered proce
 std::string_view harm_of(std::string_view metric) {
   const FigureRow* row = figure_of_metric(metric);
   if (row == nullptr || !row->why) return metric;
+  if (row->figure == Figure::missing_given_up) return "given_up";
   const bool of_writer = row->has_role(ClientRole::producer) && row->why != SymptomKind::split;
   if (row->section >= TableSection::lag) return of_writer ? "latency" : "lag";
   if (row->why == SymptomKind::duplicated && !of_writer) return "redelivered";
@@ -147,6 +152,7 @@ class HarmFinder {
            .fails = !outcome.holds,
            .value = outcome.measured,
            .is_of_range = is_range(line->scope.kind) && metric->name.name->measure == Measure::statistic});
+      if (metric->name.name->name == "missing") checked_["given_up"].push_back(checked_["missing"].back());
       if (outcome.holds && allows_outage(*line, outcome)) allows_outage_ = true;
     }
     for (const ShowLine& shown : view.scenario().show) add_shown(shown);
@@ -209,6 +215,7 @@ class HarmFinder {
     if (scope != ScopeKind::plain && scope != ScopeKind::always && scope != ScopeKind::never) return;
     if (scope == ScopeKind::plain) check_lag();
     check_records_exist();
+    check_given_up();
     check_related_metrics();
     check_keyless_order();
     check_waiting_records();
@@ -343,6 +350,16 @@ class HarmFinder {
       try_form("delivered(" + metric_->name.subject.group + ") > 0", {"warning.only.nothing-delivered"});
   }
 
+  // A total at the end covers `always` and `never` too, and needs no recorded past.
+  std::string negation() const { return line_->scope.kind == ScopeKind::never ? "not " : ""; }
+
+  // A record that the application skips after a failure is never processed either.
+  void check_given_up() {
+    if (is_shown_ || !is_one_of(" never_processed ") || metric_->name.subject.by_partition) return;
+    try_form(negation() + figure_call(Figure::missing_given_up, metric_->name.subject.group) + parts_.bound,
+             {"warning.only.no-failures"}, HarmOwner::own_name);
+  }
+
   void check_related_metrics() {
     for (const RelatedMetric& row : related_metrics(metric_->name.name->name)) {
       if (const GroupSpec* group = view_.group_spec(metric_->name.subject.group);
@@ -351,12 +368,11 @@ class HarmFinder {
       const std::size_t open = row.meant.find('(') + 1;
       const std::string rest = (row.meant.ends_with("S)") ? ", " + metric_->name.subject.word : "") + ")" +
                                (row.bound.empty() ? parts_.bound : std::string{row.bound});
-      // A total at the end covers `always` and `never` too, and needs no recorded past.
-      const char* const negation = row.bound.empty() && line_->scope.kind == ScopeKind::never ? "not " : "";
+      const std::string start = (row.bound.empty() ? negation() : "") + row.meant.substr(0, open);
       // In a cold start, each group misses the first records, and the summary explains that.
       if (row.meant.starts_with("before_start") && !view_.scenario().starts_warm) continue;
       for (const std::string& subject : subjects(row.meant[open]))
-        try_form(negation + row.meant.substr(0, open).append(subject).append(rest), {row.difference});
+        try_form(std::string{start}.append(subject).append(rest), {row.difference});
     }
   }
 
@@ -407,7 +423,7 @@ class HarmFinder {
   }
 
   void propose(const std::string& form, Message difference, HarmOwner owner, const Outcome& outcome = {}) {
-    const bool fails = owner == HarmOwner::own_metric && !is_shown_;
+    const bool fails = owner != HarmOwner::other_metric && !is_shown_;
     const auto line = found_ ? nullptr : compiled(form, {});
     if (!line) return;
     const Term& metric = *first_metric(line->test.left);
@@ -432,13 +448,13 @@ class HarmFinder {
     }
     Message advice{"warning.advice.form", {{"form", form}, value}};
     if (fails)
-      advice = line_->scope.kind == ScopeKind::plain
+      advice = line_->scope.kind == ScopeKind::plain && owner == HarmOwner::own_metric
                    ? Message{"warning.advice.form-or-end", {{"form", form}, value, {"text", line_->text}}}
                    : Message{"warning.advice.form-or-accept", {{"form", form}, value}};
     const Message problem =
         fails ? difference : Message{"warning.expectation", {{"text", line_->text}, {"difference", difference}}};
-    found_ = HiddenHarm{
-        {line_->place, problem, advice, form}, fails ? std::optional{outcome} : std::nullopt, line_->text};
+    found_ =
+        HiddenHarm{{line_->place, problem, advice, form}, fails ? std::optional{outcome} : std::nullopt, line_->text};
   }
 
   // Whether the line's comparison accepts this value as its left side.

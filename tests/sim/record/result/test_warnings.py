@@ -228,6 +228,21 @@ def test_each_line_has_its_own_verdict(timeline, lines, verdicts):
     assert [check["holds"] for check in run(status=0 if all(verdicts) else 1)["expectations"]] == verdicts
 
 
+@pytest.mark.parametrize(("lines", "verdicts"), [
+    (["never_processed(g) == 0"], [False]),
+    (["never_processed(g) > 0 never"], [False]),
+    (["never_processed(g) == 0 at the end"], [False]),
+    (["never_processed(g) <= 2"], [True]),
+    (["never_processed(g) == 0", "given_up(g) == 2"], [True, True]),
+    (["never_processed(g) == 0", "missing(g) < 5"], [True, True]),
+    (["skipped(g) == 0", "lost(p) == 0"], [True, True]),
+])
+def test_a_record_that_is_skipped_after_a_failure_is_never_processed(lines, verdicts):
+    failure = "on.failure: { fail.offsets: { t-0: [100, 101] }, retries: 1, then: skip }"
+    write("", lines, consumers=f"{{ g: {{ topics: [t], {failure} }} }}")
+    assert [check["holds"] for check in run(status=0 if all(verdicts) else 1)["expectations"]] == verdicts
+
+
 @pytest.mark.parametrize(("command", "status"), [
     ("run", 1),
     ("run --quiet", 1),
