@@ -2,7 +2,8 @@
 kafkasim_module(causes
   DEPENDS result
   HOT analyzer.cpp waits/chain_facts.cpp waits/latency_samples.cpp
-    waits/cause_shares.cpp waits/wait_graph.cpp waits/wait_rules.cpp waits/wait_steps.cpp
+    waits/cause_choice.cpp waits/cause_sentences.cpp waits/cause_shares.cpp
+    waits/wait_graph.cpp waits/wait_rules.cpp waits/wait_steps.cpp
   SOURCES lag.cpp latency.cpp throughput.cpp usual_waits.cpp
     analysis.cpp cleanup.cpp consumer_order.cpp control_plane.cpp duplicates.cpp fact_index.cpp fact_messages.cpp
     failures.cpp group_id_mistakes.cpp loss.cpp older_replication.cpp outage_windows.cpp partitioners.cpp

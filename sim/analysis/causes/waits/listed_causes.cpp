@@ -593,4 +593,21 @@ FindingStep late_poll(const Analyzer& analyzer, const DecisionFact& decision) {
   return sentence;
 }
 
+bool is_heartbeat(const Wait& wait) {
+  return wait.kind == WaitKind::heartbeat || wait.kind == WaitKind::member_heartbeat;
+}
+
+bool has_heartbeat_timer(const Wait& wait) {
+  return is_heartbeat(wait) || wait.kind == WaitKind::target_assignment || wait.kind == WaitKind::share_joining;
+}
+
+Message rebalance_part(const FactIndex& index, const Wait& state) {
+  if (state.kind == WaitKind::initial_delay) return {"cause.part.initial-delay"};
+  if (has_heartbeat_timer(state)) return {"cause.part.heartbeat", {{"interval", Duration{state.limit}}}};
+  return {state.kind == WaitKind::listener     ? "cause.part.listener"
+          : state.kind == WaitKind::committing ? "cause.part.commit"
+                                               : "cause.part.poll",
+          {{"host", index.host_fact(state.host).name}}};
+}
+
 }  // namespace kafkasim::sim

@@ -40,6 +40,12 @@ ListedCause unavailable_partition(const Analyzer& analyzer, const Wait& root, In
 /// The sentence on a decision poll_interval_exceeded.
 FindingStep late_poll(const Analyzer& analyzer, const DecisionFact& decision);
 
+bool is_heartbeat(const Wait& wait);
+/// Whether the next heartbeat ends the state.
+bool has_heartbeat_timer(const Wait& wait);
+/// The words for the state of a Kind::rebalance.
+Message rebalance_part(const FactIndex& index, const Wait& state);
+
 /// request_causes.cpp: why batches queue in a producer that is in the state `in_flight_limit`.
 FindingStep queued_batches(const Analyzer& analyzer, const Wait& state);
 

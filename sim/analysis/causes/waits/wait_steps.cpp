@@ -4,6 +4,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
+#include "sim/analysis/causes/waits/cause_choice.hpp"
 
 namespace kafkasim::sim {
 namespace {
