@@ -52,11 +52,13 @@ bool has(const std::vector<BrokerId>& brokers, BrokerId id) {
   return std::count(brokers.begin(), brokers.end(), id) > 0;
 }
 
-const std::vector<PartitionFact>& changes(In in) {
-  static const std::vector<PartitionFact> kNone;
+const PartitionFacts& partition_facts(In in) {
+  static const PartitionFacts kNone;
   const auto found = in.run.facts.partitions.find(in.run.partition(first_name(in.clause, "partition")));
-  return found == in.run.facts.partitions.end() ? kNone : found->second.changes;
+  return found == in.run.facts.partitions.end() ? kNone : found->second;
 }
+
+const std::vector<PartitionFact>& changes(In in) { return partition_facts(in).changes; }
 
 bool decides(In in, Decision decision, HostIndex subject, Instant at) {
   for (const DecisionFact& fact : in.run.facts.decisions)
@@ -130,9 +132,11 @@ bool lost_role(In in) {
   return false;
 }
 
-// The operand is `leader`, `isr` or `member`. The host did not lose that role between the stated times.
+// The operand is `leader`, `isr` or `member`. The host did not lose that role between the stated times. The deletion
+// of a topic ends a role, unless the broker has the same role in a new topic of that name.
 bool kept_role(In in) {
-  const auto is_during = [&](Instant at) { return time(in, "from") < at && at < time(in, "to"); };
+  const Instant end = std::min(time(in, "to"), time(in, "deleted"));
+  const auto is_during = [&](Instant at) { return time(in, "from") < at && at < end; };
   const BrokerId id = broker(in, first_name(in.clause, "host"));
   if (in.operand == "member") {
     for (const DecisionFact& fact : in.run.facts.decisions)
@@ -141,11 +145,21 @@ bool kept_role(In in) {
         return false;
     return true;
   }
-  for (const PartitionFact& fact : changes(in))
-    if (is_during(fact.stamp.at) &&
-        (in.operand == "leader" ? fact.change.after.leader != id : !has(fact.change.after.isr, id)))
+  Instant last_change = kEarliest;
+  for (const PartitionFact& fact : changes(in)) {
+    if (!is_during(fact.stamp.at)) continue;
+    if (in.operand == "leader" ? fact.change.after.leader != id : !has(fact.change.after.isr, id)) return false;
+    last_change = fact.stamp.at;
+  }
+  bool has_stated_end = in.clause.find("deleted") == nullptr;
+  for (const DeletionFact& fact : partition_facts(in).deletions) {
+    if (!fact.decision || in.run.facts.decisions[*fact.decision].decided.decision != Decision::topic_deleted) continue;
+    if (is_time(in, "deleted", fact.stamp.at))
+      has_stated_end = true;
+    else if (is_during(fact.stamp.at) && last_change < fact.stamp.at)
       return false;
-  return true;
+  }
+  return has_stated_end;
 }
 
 // The operand is `leader`, or else the argument with the minimum of the ISR.

@@ -24,11 +24,13 @@ constexpr Template kCauseTemplates[] = {
 
     {"cause.leader", "{host} was {condition}, but stayed the leader of {partition}[ ({role})] until [{expiry} ]{at}"},
     {"cause.leader-kept",
-     "{host} was {condition} from {from}[ to {to}], and stayed the leader of {partition}[ ({role})]"},
+     "{host} was {condition} from {from}[ to {to}], and stayed the leader of {partition}[ ({role})]"
+     "[ until the topic was deleted at {deleted}]"},
     {"cause.follower",
      "{host} {host?was|were} {condition}, but stayed in the ISR of {partition}[ ({role})] until {at}"},
     {"cause.follower-kept",
-     "{host} {host?was|were} {condition} from {from}[ to {to}], but still in the ISR of {partition}[ ({role})]"},
+     "{host} {host?was|were} {condition} from {from}[ to {to}], but still in the ISR of {partition}[ ({role})]"
+     "[ until the topic was deleted at {deleted}]"},
     {"cause.isr-not-changed",
      "{leader} could not reach the controller to remove {host} from the ISR of {partition}[ ({role})]"},
     {"cause.slow-follower", "{fault}, and {partition}[ ({role})] waited for {host} in its ISR"},

@@ -58,22 +58,39 @@ bool has_broker(const std::vector<BrokerId>& brokers, BrokerId id) {
 // A timeout can end a wait before its fault has had its consequence.
 Instant last_consequence(Chain chain) { return later(std::max(chain.until, chain.fault->end.at), 1s); }
 
+bool has_role(const PartitionRegistration& state, BrokerId broker, bool as_leader) {
+  return as_leader ? state.leader == broker : has_broker(state.isr, broker);
+}
+
 // The change that takes the leadership from a broker, or else its place in the ISR, because of the chain's fault. It
 // can be a little before the sample, because the brokers learn of it later.
 const PartitionFact* removal_of(Chain chain, TopicPartition tp, HostIndex host, bool as_leader) {
   const BrokerId broker = chain.analyzer.index.host_fact(host).broker;
-  const auto has_role = [&](const PartitionRegistration& state) {
-    return as_leader ? state.leader == broker : has_broker(state.isr, broker);
-  };
   const PartitionFact* removal = nullptr;
   for (const PartitionFact& fact : chain.analyzer.index.partition_facts(tp).changes) {
     if (fact.stamp.at > last_consequence(chain) || (removal != nullptr && fact.stamp.at > chain.at)) break;
-    if (has_role(fact.change.after))
+    if (has_role(fact.change.after, broker, as_leader))
       removal = nullptr;
-    else if (has_role(fact.change.before))
+    else if (has_role(fact.change.before, broker, as_leader))
       removal = &fact;
   }
   return removal;
+}
+
+// The time at which the deletion of the topic ends that role instead, during the chain's fault. kNever without one.
+Instant deletion_of_role(Chain chain, TopicPartition tp, HostIndex host, bool as_leader) {
+  const FactIndex& index = chain.analyzer.index;
+  const PartitionFact* removal = removal_of(chain, tp, host, as_leader);
+  const Instant end = std::min(chain.fault->end.at, removal != nullptr ? removal->stamp.at : kNever);
+  // The broker can have the same role in a new topic of that name.
+  const PartitionRegistration* state = index.registration(tp, chain.at);
+  const Instant begin =
+      state != nullptr && has_role(*state, index.host_fact(host).broker, as_leader) ? chain.at : chain.fault->begin.at;
+  for (const DeletionFact& fact : index.partition_facts(tp).deletions)
+    if (begin < fact.stamp.at && fact.stamp.at < end && fact.decision &&
+        index.facts.decisions[*fact.decision].decided.decision == Decision::topic_deleted)
+      return fact.stamp.at;
+  return kNever;
 }
 
 // --- Partitions
@@ -223,7 +240,8 @@ ListedCause failed_leader(Chain chain) {
   if (fault.host != chain.fault->host) return {};
   if (ListedCause single = only_replica(index, wait->partition, chain.at); single.step) return single;
   const MessageArgument host{"host", index.name(wait->host)};
-  const PartitionFact* removal = removal_of(chain, wait->partition, wait->host, true);
+  const Instant deleted = deletion_of_role(chain, wait->partition, wait->host, true);
+  const PartitionFact* removal = deleted != kNever ? nullptr : removal_of(chain, wait->partition, wait->host, true);
   if (removal != nullptr && removal->stamp.at < fault.begin.at) return {};
   const DecisionId expiry = removal == nullptr ? std::nullopt
                                                : chain.decision(wait->host, {Decision::broker_session_expired},
@@ -242,7 +260,11 @@ ListedCause failed_leader(Chain chain) {
   if (removal == nullptr || (removal->stamp.at > fault.end.at && !ends_process(fault.kind) && !expiry))
     return worded(lacks_successor ? Cause::all_replicas_away : Cause::leader_silent,
                   about(index, "cause.leader-kept", wait->partition,
-                        {host, {"condition", condition(fault)}, {"from", fault.begin.at}, {"to", fault.end.at}}),
+                        {host,
+                         {"condition", condition(fault)},
+                         {"from", fault.begin.at},
+                         {"to", fault.end.at},
+                         {"deleted", deleted}}),
                   wait->partition);
   // A new controller loads its state from ZooKeeper before it elects a leader.
   const bool is_late = expiry && later(index.facts.decisions[*expiry].stamp.at, 50ms) < removal->stamp.at;
@@ -279,7 +301,8 @@ ListedCause failed_follower(Chain chain) {
                                                               about(index, "cause.isr-not-changed", wait->partition,
                                                                     {host, {"leader", index.name(wait->host)}}),
                                                               wait->partition);
-  const PartitionFact* removal = removal_of(chain, wait->partition, wait->peer, false);
+  const Instant deleted = deletion_of_role(chain, wait->partition, wait->peer, false);
+  const PartitionFact* removal = deleted != kNever ? nullptr : removal_of(chain, wait->partition, wait->peer, false);
   if (removal != nullptr && removal->stamp.at < fault.begin.at) return {};  // only the leader counts it
   const MessageArgument state{"condition", condition(fault, "cause.from-leader")};
   if (removal != nullptr && (removal->stamp.at <= fault.end.at || ends_process(fault.kind)))
@@ -287,7 +310,7 @@ ListedCause failed_follower(Chain chain) {
                   wait->partition);
   return worded(kId,
                 about(index, "cause.follower-kept", wait->partition,
-                      {host, state, {"from", fault.begin.at}, {"to", fault.end.at}}),
+                      {host, state, {"from", fault.begin.at}, {"to", fault.end.at}, {"deleted", deleted}}),
                 wait->partition);
 }
 
