@@ -44,6 +44,14 @@ producers: { p: { topic: t, rate: 20/s, key: uniform(100) } }
 consumers: { g: { topics: [t] } }
 timeline: [{ at: 10s, crash: broker 1, for: 50s }, { at: 30s, crash: broker 2, for: 15s }]
 """
+LATE_CRASH = """\
+name: x
+start: warm
+duration: 5min
+topics: { t: {} }
+producers: { p: { topic: t, rate: 10/s, config: { acks: 1 } } }
+timeline: [{ at: 200s, freeze: followers of t-0, for: 3s }, { at: 201s, crash: leader of t-0, for: 20s }]
+"""
 
 
 def why(text, *arguments):
@@ -84,5 +92,10 @@ def test_a_change_that_weakens_a_guarantee_has_its_cost_in_the_short_answer():
     assert cost in " ".join(why(TWO_BROKERS, "--seeds", "1").split())
 
 
-def test_the_answer_does_not_depend_on_the_number_of_threads():
-    assert why(TWO_BROKERS, "--all", "--jobs", "1") == why(TWO_BROKERS, "--all", "--jobs", "5")
+@pytest.mark.parametrize("text, question", [
+    (TWO_BROKERS, []),
+    (LATE_CRASH, ["outage", "--seeds", "0"]),  # a focused run lets the first change begin early
+    (LATE_CRASH, ["lost", "--seeds", "0"]),  # another thread follows a record
+], ids=["short", "long", "record"])
+def test_the_answer_does_not_depend_on_the_number_of_threads(text, question):
+    assert why(text, *question, "--all", "--jobs", "1") == why(text, *question, "--all", "--jobs", "5")

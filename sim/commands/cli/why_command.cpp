@@ -19,7 +19,9 @@
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
 #include "sim/commands/why/answer_text.hpp"
+#include "sim/commands/why/early_confirmation.hpp"
 #include "sim/commands/why/keyless_order.hpp"
+#include "sim/commands/why/record_history.hpp"
 #include "sim/commands/why/remedy_search.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
@@ -80,6 +82,19 @@ std::string described_variant(const Result& result) {
   return text;
 }
 
+std::optional<Symptom> asked_symptom(const WhySubject& asked, const Result& result, const std::string& client) {
+  if (asked.expectation > 0) {
+    if (asked.expectation > result.expectations.size() || result.expectations[asked.expectation - 1].holds)
+      return std::nullopt;
+    Symptom found = expectation_symptom(result, asked.expectation - 1);
+    if (!client.empty()) found.client = client;
+    return found;
+  }
+  if (asked.figure != Figure::none) return figure_symptom(result, asked.figure, client);
+  if (asked.kind && asked.wrong_count) return wrong_count_symptom(result, *asked.kind, client);
+  return asked.kind ? named_symptom(result, *asked.kind, asked.number, client) : default_symptom(result, client);
+}
+
 // Runs the variants, chooses the variant and the symptom to explain, and assembles the answer.
 class WhyCommand {
  public:
@@ -92,6 +107,11 @@ class WhyCommand {
     if (!subject.problem.empty()) throw OutputError{subject.problem};
     if (subject.asked.kind == SymptomKind::controller) client_.clear();  // it concerns all clients
     const ProgressLine line{progress_};
+    if (runs_.variants.size() == 1 && subject.asked.record.empty())
+      early_.emplace(plan_of(*runs_.variants.front()), runs_.variants.front(),
+                     [asked = subject.asked, client = client_](const Result& result) {
+                       return asked_symptom(asked, result, client);
+                     });
     if (!run_all()) return std::nullopt;
     terminal_.err << warning_lines(shown_warnings(results_));
     // The summary also puts words such as "each" there.
@@ -119,8 +139,12 @@ class WhyCommand {
     AnswerText text{answer, static_cast<std::size_t>(terminal_.columns), options_.all_changes};
     const ProgressLine line{progress_};
     const bool awaits_reruns = answer.has_second_cause();
+    if (history_ && !answer.has_cause()) history_->add_to(answer);  // it then stands in for the cause
     if (!awaits_reruns) print(text.harm());
-    const auto print_evidence = [&] { print((awaits_reruns ? text.harm() : "") + text.evidence()); };
+    const auto print_evidence = [&] {
+      if (history_) history_->add_to(answer);
+      print((awaits_reruns ? text.harm() : "") + text.evidence());
+    };
     if (explained_ == nullptr || !add_reruns(*explained_, answer, text, print_evidence)) print_evidence();
     stop_if_interrupted();
     print(text.end());
@@ -265,16 +289,7 @@ class WhyCommand {
     for (const Result& variant : results_) most = std::max(most, variant.expectations.size());
     if (asked.expectation > most)
       throw OutputError{say(most == 0 ? "why.no-checks" : "why.no-such-check", {{"count", most}})};
-    if (asked.expectation > 0) {
-      if (asked.expectation > result.expectations.size() || result.expectations[asked.expectation - 1].holds)
-        return std::nullopt;
-      Symptom found = expectation_symptom(result, asked.expectation - 1);
-      if (!client_.empty()) found.client = client_;
-      return found;
-    }
-    if (asked.figure != Figure::none) return figure_symptom(result, asked.figure, client_);
-    if (asked.kind && asked.wrong_count) return wrong_count_symptom(result, *asked.kind, client_);
-    return asked.kind ? named_symptom(result, *asked.kind, asked.number, client_) : default_symptom(result, client_);
+    return asked_symptom(asked, result, client_);
   }
 
   // The index of the most affected variant, or results_.size() if no variant is affected.
@@ -372,7 +387,9 @@ class WhyCommand {
     Finding& finding = answer.finding;
     // What-if runs need something to measure. They also must not prevent something that an expectation asks for.
     if (symptom.expects_more) return false;
-    Reruns whole{plan_of(answer, before), scenario_, before, symptom};
+    Reruns whole{plan_of(*scenario_), scenario_, before, symptom};
+    if (before.coverage && !before.coverage->pauses.empty()) whole.plan.focus = before.coverage->pauses;
+    if (early_) whole.adopt(early_->take());
     const std::unique_ptr<Reruns> focused = focused_reruns(whole);
     Reruns& reruns = focused ? *focused : whole;
     const WhatIfPlan& plan = reruns.plan;
@@ -403,16 +420,15 @@ class WhyCommand {
     return true;
   }
 
-  WhatIfPlan plan_of(const Answer& answer, const Result& before) {
+  WhatIfPlan plan_of(const Scenario& scenario) {
     WhatIfPlan plan{.file = runs_.options.files.front(),
                     .sets = runs_.options.sets,
-                    .variant = answer.variant,
-                    .seed = answer.seed,
+                    .variant = scenario.variant,
+                    .seed = scenario.seed,
                     .jobs = jobs(),
                     .show_progress = go_on(),
                     .extra_seed_range = options_.seed_range};
     if (options_.seeds) plan.extra_seeds = *options_.seeds;
-    if (before.coverage && !before.coverage->pauses.empty()) plan.focus = before.coverage->pauses;
     return plan;
   }
 
@@ -429,16 +445,9 @@ class WhyCommand {
     answer.seed = scenario_->seed;
   }
 
-  void trace_record(const RecordName& record, Answer& answer) const {
-    Simulation simulation{scenario_};
-    TrailRecorder recorder{simulation.world(), record};
-    simulation.observe(&recorder);
-    simulation.run();
+  void trace_record(const RecordName& record, Answer& answer) {
     answer.record = record.text();
-    for (const Trail& trail : recorder.finish(simulation.world())) {
-      answer.place = record_place(simulation.view(), trail);
-      answer.record_events = record_events(simulation.view(), trail);
-    }
+    history_.emplace(scenario_, record, jobs() > 1);
   }
 
   // Traces a record. If a variant loses it, the answer explains the loss in the first such variant.
@@ -464,6 +473,7 @@ class WhyCommand {
     Answer answer;
     set_run_identity(answer);
     trace_record(*record_, answer);
+    history_->add_to(answer);
     if (answer.record_events.empty()) throw OutputError{say("why.no-such-record", {{"record", record_->text()}})};
     answer.symptom.client = record_->producer;
     answer.names_record = true;
@@ -504,6 +514,8 @@ class WhyCommand {
   Progress progress_;
   SearchBudget budget_;
   const Result* explained_ = nullptr;  // the run whose symptom the answer explains
+  std::optional<RecordHistory> history_;
+  std::optional<EarlyConfirmation> early_;
 };
 
 std::string verdict_text(const TestVerdict& verdict, std::size_t columns) {

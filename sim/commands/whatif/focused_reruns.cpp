@@ -8,9 +8,15 @@
 
 namespace kafkasim::sim {
 
+void expect_first_change(Reruns& whole) {
+  const Symptom& symptom = whole.symptom;
+  for (const ConfigChange& change : candidate_changes(symptom.finding.value_or(Finding{}), symptom, *whole.scenario))
+    if (!change.already_set && change.tradeoff.empty())
+      return whole.expect({whole.with(with_needed_removals(whole.plan, {change}).front())});
+}
+
 std::unique_ptr<Reruns> focused_reruns(Reruns& whole) {
   constexpr std::uint64_t kLongRunEvents = 1'000'000;
-  constexpr Duration kLongRunTime = 3min;
   const Result& run = *whole.before;
   const Symptom& symptom = whole.symptom;
   Scenario scenario = *whole.scenario;
@@ -18,12 +24,7 @@ std::unique_ptr<Reruns> focused_reruns(Reruns& whole) {
     return nullptr;
   const ExpectationResult* expected = expectation_of(run, symptom);
   if (expected != nullptr && !is_judged_by_focus(scenario, expected->text, expected->holds)) return nullptr;
-  // A whole run takes longer than several focused ones, so that of the most promising change begins now.
-  for (const ConfigChange& change : candidate_changes(symptom.finding.value_or(Finding{}), symptom, scenario)) {
-    if (change.already_set || !change.tradeoff.empty()) continue;
-    if (!whole.plan.focus) whole.expect({whole.with(with_needed_removals(whole.plan, {change}).front())});
-    break;
-  }
+  if (!whole.plan.focus) expect_first_change(whole);  // a whole run takes longer than several focused ones
   if (!scenario.focus) scenario.focus.emplace();
   auto focused = std::make_unique<Reruns>(whole.plan, std::make_shared<const Scenario>(scenario), run, symptom);
   focused->choose_metric();

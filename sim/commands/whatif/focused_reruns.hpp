@@ -1,12 +1,19 @@
 // The reruns of a long scenario leave out the load of its healthy times, as `run --focus` does.
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <vector>
 
 #include "sim/commands/whatif/remedy.hpp"
 
 namespace kafkasim::sim {
+
+/// The reruns of a shorter run are never focused.
+inline constexpr Duration kLongRunTime = std::chrono::minutes{3};
+
+/// Begins the rerun with the change that is most likely to need a confirmation.
+void expect_first_change(Reruns& whole);
 
 /// The reruns that are compared with a focused run instead of the whole one. They have their metric, and pause only
 /// where that run has. It is null if the whole run is short, if little can be left out, or if the rest does not show

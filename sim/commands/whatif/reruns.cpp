@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <system_error>
 #include <utility>
 
+#include "core/base/invariant.hpp"
 #include "sim/commands/whatif/rerun_metric.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
 
@@ -21,9 +23,32 @@ Reruns::Reruns(WhatIfPlan effort, std::shared_ptr<const Scenario> unchanged, con
 }
 
 Reruns::~Reruns() {
+  stop();
+  if (guess_) guess_->stop();
+}
+
+void Reruns::stop() {
   const std::lock_guard lock{mutex_};
   is_stopped_ = true;
   changed_.notify_all();
+}
+
+// A rerun reads only these parts of the symptom.
+void Reruns::adopt(std::unique_ptr<Reruns> guess) {
+  INVARIANT(tasks_.empty(), "no thread reads the guess yet");
+  const auto blamed = [](const Symptom& of) { return of.finding ? of.finding->entries : std::set<std::size_t>{}; };
+  if (guess && guess->metrics_ == metrics_ && guess->symptom.first_fault == symptom.first_fault &&
+      blamed(guess->symptom) == blamed(symptom))
+    guess_ = std::move(guess);
+}
+
+const WhatIfRun* Reruns::finished(const Rerun& rerun) {
+  std::unique_lock lock{mutex_};
+  const auto found = tasks_.find(rerun);
+  if (found == tasks_.end()) return nullptr;
+  const Task& task = found->second;
+  changed_.wait(lock, [&] { return task.is_done || is_stopped_; });
+  return task.is_done && task.run && !task.run->unfinished ? &*task.run : nullptr;
 }
 
 void Reruns::take_tasks() {
@@ -64,6 +89,10 @@ Reruns::Task& Reruns::enqueue(const Rerun& rerun, bool is_needed) {
     Symptom unmeasured = symptom;
     unmeasured.metric.clear();
     task.work = [this, rerun, limit, unmeasured, effort = plan, unchanged = scenario]() -> std::optional<WhatIfRun> {
+      // The guess had another limit.
+      if (const WhatIfRun* early = guess_ ? guess_->finished(rerun) : nullptr;
+          early != nullptr && early->result.events < limit.events)
+        return *early;
       const bool is_loaded = rerun.set.empty() && rerun.seed == effort.seed && rerun.target_shift == 0;
       std::optional<Scenario> changed =
           is_loaded ? *without_entries(*unchanged, rerun.without) : load_rerun(effort, rerun);

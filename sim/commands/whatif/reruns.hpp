@@ -30,6 +30,9 @@ class Reruns {
 
   /// The rerun with the original seed.
   Rerun with(const ConfigChange& change) const { return {change.set, change.prerequisite, plan.seed}; }
+  /// Uses the results of the reruns that `guess` has begun, or stops them if they measure something else. That changes
+  /// no result. `guess` has the same scenario, which has a duration. Call it before the first rerun.
+  void adopt(std::unique_ptr<Reruns> guess);
   /// Lets idle threads begin reruns that will probably be needed. That changes no result and spends no budget.
   void expect(const std::vector<Rerun>& reruns);
   /// Waits for the results. One is null if the scenario is invalid with its change. Throws RunStopped.
@@ -54,7 +57,11 @@ class Reruns {
 
   Task& enqueue(const Rerun& rerun, bool is_needed);
   void take_tasks();
+  void stop();
+  /// Waits for a rerun that is on the queue. Null if it is not, or if it has no result. Any thread may call it.
+  const WhatIfRun* finished(const Rerun& rerun);
 
+  std::unique_ptr<Reruns> guess_;
   std::vector<std::string> metrics_;
   std::mutex mutex_;
   std::condition_variable changed_;
