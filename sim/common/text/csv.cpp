@@ -57,8 +57,10 @@ Csv parse_csv(std::string_view text) {
   std::vector<std::string> row(1);
   bool quoted = false;
   const auto end_row = [&] {
-    for (std::string& field : row) field = csv_text(std::move(field));
-    if (row.size() > 1 || !row.front().empty()) (csv.names.empty() ? csv.names : csv.rows.emplace_back()) = row;
+    for (std::string& field : row)
+      if (field.starts_with('\'')) field = csv_text(std::move(field));
+    if (row.size() > 1 || !row.front().empty()) (csv.names.empty() ? csv.names : csv.rows.emplace_back()).swap(row);
+    row.reserve(csv.names.size());
     row.assign(1, "");
   };
   for (std::size_t i = 0; i < text.size(); ++i) {

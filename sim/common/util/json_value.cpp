@@ -109,6 +109,11 @@ std::optional<std::uint64_t> JsonValue::unsigned_integer() const {
   return json_at(node_).get<std::uint64_t>();
 }
 
+std::optional<double> JsonValue::number() const {
+  if (!json_at(node_).is_number()) return std::nullopt;
+  return json_at(node_).get<double>();
+}
+
 std::string JsonValue::text() const {
   return node_ == nullptr || json_at(node_).is_string() ? string() : json_at(node_).dump();
 }

@@ -35,6 +35,7 @@ class JsonValue {
   /// The elements of an array that are strings.
   std::vector<std::string> strings() const;
   std::optional<std::uint64_t> unsigned_integer() const;
+  std::optional<double> number() const;
   /// A string's content, or any other value as compact JSON. Empty if the value is absent.
   std::string text() const;
 

@@ -20,6 +20,12 @@ struct ClosePipe {
   void operator()(std::FILE* pipe) const { pclose(pipe); }
 };
 
+bool is_ascii_text(std::string_view text) {
+  for (const char c : text)
+    if (static_cast<unsigned char>(c) >= 0x80) return false;
+  return true;
+}
+
 // Parses a range such as "20-7e" or "a0". Returns false if the text is not hexadecimal.
 bool read_range(std::string_view text, Glyphs::Range& range) {
   std::uint32_t first = 0, last = 0;
@@ -69,6 +75,7 @@ bool Glyphs::has(char32_t character) const {
 }
 
 std::string Glyphs::drawable(std::string_view text) const {
+  if (is_ascii_text(text)) return std::string{text};
   std::string drawn;
   drawn.reserve(text.size());
   while (!text.empty()) {

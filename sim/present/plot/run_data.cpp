@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <sstream>
 #include <utility>
 
@@ -162,7 +163,10 @@ double start_up_end(const RunData& run, const std::string& group) {
   return end;
 }
 
-double number_of(const JsonValue& value) { return Csv{{""}, {{value.text()}}}.number(0, 0); }
+double number_of(const JsonValue& value) {
+  const std::optional<double> number = value.number();
+  return number ? *number : Csv{{""}, {{value.string()}}}.number(0, 0);
+}
 
 FigureValue stored_figure(const std::string& name, const JsonValue& count) {
   const FigureRow* row = name.empty() ? nullptr : figure_of_metric(name);

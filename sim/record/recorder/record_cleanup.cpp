@@ -23,16 +23,6 @@ std::int64_t compacted_from(const LogCompacted& note, Offset from) {
 
 }  // namespace
 
-void FactState::extend_spans(PartitionState& state, const SegmentSpan& batch) {
-  std::vector<SegmentSpan>& spans = state.spans;
-  while (!spans.empty() && spans.back().end > batch.first) spans.pop_back();  // the new leader never had them
-  if (spans.empty() || spans.back().segment != batch.segment || spans.back().broker != batch.broker)
-    return spans.push_back(batch);
-  spans.back().end = batch.end;
-  spans.back().last_at = batch.last_at;
-  spans.back().last_producer = batch.last_producer;
-}
-
 void FactState::on(HostIndex origin, const SegmentsDeleted& note) {
   PartitionState* state = partition(note.partition);
   if (state == nullptr || !note.leader) return;

@@ -88,6 +88,16 @@ FactState::LeaderView FactState::view_of(HostIndex broker, TopicPartition tp, co
           stale};
 }
 
+void FactState::extend_spans(PartitionState& state, const SegmentSpan& batch) {
+  std::vector<SegmentSpan>& spans = state.spans;
+  while (!spans.empty() && spans.back().end > batch.first) spans.pop_back();  // the new leader never had them
+  if (spans.empty() || spans.back().segment != batch.segment || spans.back().broker != batch.broker)
+    return spans.push_back(batch);
+  spans.back().end = batch.end;
+  spans.back().last_at = batch.last_at;
+  spans.back().last_producer = batch.last_producer;
+}
+
 void FactState::on(HostIndex origin, const LogAppended& note) {
   if (note.payload.client < 0) {
     if (admin_request_ && requester() == admin_) record_admin_marker(origin, note);
