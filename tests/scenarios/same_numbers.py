@@ -219,12 +219,13 @@ def compare_latency(run):
 
 
 def metrics_to_show(scenario):
-    """The metrics of the clients that every variant has."""
+    """The metrics of the clients that every variant has. With the key `group`, a name is not that of a group."""
     changed = " ".join(map(str, (scenario.get("variants") or {}).values()))
 
     def clients(section):
         return [(name, spec) for name, spec in (scenario.get(section) or {}).items()
-                if not re.search(rf"'{section}(\.{name})?'", changed) and not {"queue", "instances"} & set(spec)]
+                if not re.search(rf"'{section}(\.{name}(\.group)?)?'", changed)
+                and not {"queue", "instances", "group"} & set(spec)]
 
     metrics = [f"{metric}({name})" for name, _ in clients("producers")
                for metric in ("acked", "lost", "duplicated", "gap")]
