@@ -15,6 +15,17 @@ FactIndex::FactIndex(const View& run_view, const Facts& recorded, const Verdict&
     if (facts.hosts[i].kind == HostFact::Kind::broker) brokers_[facts.hosts[i].broker] = static_cast<HostIndex>(i);
   for (std::size_t i = 0; i < facts.impairments.size(); ++i)
     if (is_host_outage(facts.impairments[i].kind)) outages_[facts.impairments[i].host].push_back(i);
+  for (std::size_t i = 0; i < facts.decisions.size(); ++i) {
+    const auto kind = static_cast<std::size_t>(facts.decisions[i].decided.decision);
+    decisions_.resize(std::max(decisions_.size(), kind + 1));
+    decisions_[kind].push_back(i);
+  }
+}
+
+const std::vector<std::size_t>& FactIndex::decisions_of(Decision kind) const {
+  static const std::vector<std::size_t> kNone;
+  const auto index = static_cast<std::size_t>(kind);
+  return index < decisions_.size() ? decisions_[index] : kNone;
 }
 
 HostIndex FactIndex::host_of(BrokerId broker) const {

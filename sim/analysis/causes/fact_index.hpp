@@ -50,6 +50,9 @@ class FactIndex {
   /// loss, shutdown, halt, exit, freeze or network partition.
   ImpairmentId outage_of(HostIndex host, Instant from, Instant to) const;
 
+  /// The decisions of one kind, as ascending indices into Facts::decisions.
+  const std::vector<std::size_t>& decisions_of(Decision kind) const;
+
   const ControlFacts& control() const { return *facts.control; }
   /// The latest fault that began by `at` and stopped the host, or separated it from a voter or a ZooKeeper server.
   ImpairmentId control_fault(HostIndex host, Instant at) const;
@@ -97,7 +100,8 @@ class FactIndex {
   bool is_deferred(const Impairment& fault, Instant at) const;
 
   IdMap<BrokerId, HostIndex> brokers_;
-  std::vector<std::vector<std::size_t>> outages_;  // indices into Facts::impairments, by host
+  std::vector<std::vector<std::size_t>> outages_;    // indices into Facts::impairments, by host
+  std::vector<std::vector<std::size_t>> decisions_;  // by kind
 };
 
 }  // namespace kafkasim::sim

@@ -10,8 +10,19 @@
 namespace kafkasim::sim {
 
 RunStates::RunStates(const View& run_view, const Facts& recorded, const Result& metrics)
-    : view{run_view}, facts{recorded}, result{metrics}, faults_(recorded.hosts.size()) {
-  for (std::size_t i = 0; i < facts.hosts.size(); ++i) hosts_[facts.hosts[i].name] = static_cast<HostIndex>(i);
+    : view{run_view},
+      facts{recorded},
+      result{metrics},
+      edges_by_host(recorded.hosts.size()),
+      faults_(recorded.hosts.size()) {
+  for (std::size_t i = 0; i < facts.hosts.size(); ++i) {
+    const auto index = static_cast<HostIndex>(i);
+    const HostFact &own = facts.hosts[i], &process = facts.hosts[own.process];
+    hosts_[own.name] = index;
+    hosts_by_any_name_[own.name].push_back(index);
+    if (own.process != index) hosts_by_any_name_[process.name].push_back(index);
+    if (process.instance) hosts_by_any_name_[facts.hosts[*process.instance].name].push_back(index);
+  }
   for (const GroupSpec& spec : view.scenario().consumers)
     groups_.emplace(spec.name, static_cast<std::int32_t>(groups_.size()));
   for (const Impairment& fault : facts.impairments) {
@@ -22,6 +33,7 @@ RunStates::RunStates(const View& run_view, const Facts& recorded, const Result& 
     const auto kind = static_cast<std::size_t>(facts.waits.waits[edge.to].kind);
     edges_by_kind.resize(std::max(edges_by_kind.size(), kind + 1));
     edges_by_kind[kind].push_back(&edge);
+    edges_by_host[facts.waits.waits[edge.to].host].push_back(&edge);
   }
   changes_settings = view.outside() != nullptr;
   for (const Entry& entry : view.scenario().timeline)
@@ -44,6 +56,18 @@ std::optional<HostIndex> RunStates::host(const std::string& printed) const {
   auto found = hosts_.find(printed);
   if (found == hosts_.end()) found = hosts_.find(std::string_view{printed}.substr(printed.rfind(' ') + 1));
   return found == hosts_.end() ? std::nullopt : std::optional{found->second};
+}
+
+// A role can precede the name, and a name can have several words.
+std::vector<HostIndex> RunStates::hosts_named(std::string_view printed) const {
+  std::vector<HostIndex> named;
+  while (true) {
+    if (const auto found = hosts_by_any_name_.find(printed); found != hosts_by_any_name_.end())
+      named.insert(named.end(), found->second.begin(), found->second.end());
+    const std::size_t space = printed.find(' ');
+    if (space == std::string_view::npos) return named;
+    printed.remove_prefix(space + 1);
+  }
 }
 
 TopicPartition RunStates::partition(const std::string& printed) const {

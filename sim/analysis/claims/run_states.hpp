@@ -24,12 +24,16 @@ class RunStates {
   const Result& result;
   /// The sampled edges of the wait-for graph, by the WaitKind of the state to which they lead.
   std::vector<std::vector<const WaitEdge*>> edges_by_kind;
+  /// The same edges, by the host of that state.
+  std::vector<std::vector<const WaitEdge*>> edges_by_host;
   /// A restart, an admin client or a real application can have changed a setting.
   bool changes_settings = false;
 
   /// These take a name as a clause prints it. The number of "topic orders" is -1.
   std::optional<HostIndex> host(const std::string& printed) const;
   TopicPartition partition(const std::string& printed) const;
+  /// The hosts that have this name, or whose process or instance has it. The list can have a host twice.
+  std::vector<HostIndex> hosts_named(std::string_view printed) const;
   /// An index into Scenario::consumers, or -1.
   std::int32_t group(const std::string& name) const;
 
@@ -49,6 +53,7 @@ class RunStates {
 
  private:
   std::unordered_map<std::string_view, HostIndex> hosts_;
+  std::unordered_map<std::string_view, std::vector<HostIndex>> hosts_by_any_name_;
   std::map<std::string_view, std::int32_t> groups_;
   std::vector<std::vector<const Impairment*>> faults_;  // by host
   std::vector<Instant> changes_;

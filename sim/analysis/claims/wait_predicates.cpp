@@ -39,16 +39,6 @@ bool states_wait(In in, const Wait& wait) {
          has_listed_properties(in, wait);
 }
 
-// The edges that lead to a state with the kind and the arguments of the clause.
-std::vector<const WaitEdge*> stated_edges(In in) {
-  std::vector<const WaitEdge*> edges;
-  for (std::size_t kind = 0; kind < in.run.edges_by_kind.size(); ++kind)
-    if (has_element(split_at(in.operand, ","), name(static_cast<WaitKind>(kind))))
-      for (const WaitEdge* edge : in.run.edges_by_kind[kind])
-        if (states_wait(in, in.run.facts.waits.waits[edge->to])) edges.push_back(edge);
-  return edges;
-}
-
 // Whether the state can have held in the span: between the sample before its own ones and the sample after them.
 bool touches(const WaitFacts& waits, const WaitEdge& edge, Span span) {
   for (const SampleRange& range : edge.samples) {
@@ -59,21 +49,38 @@ bool touches(const WaitFacts& waits, const WaitEdge& edge, Span span) {
   return false;
 }
 
+// Whether an edge leads to a state with the kind and the arguments of the clause, and touches the period.
+bool has_stated_edge(In in, const std::optional<Span>& period) {
+  const WaitFacts& waits = in.run.facts.waits;
+  const auto kinds = split_at(in.operand, ",");
+  const auto is_listed = [&](WaitKind kind) { return has_element(kinds, name(kind)); };
+  const auto is_stated = [&](const WaitEdge* edge) {
+    const Wait& wait = waits.waits[edge->to];
+    return is_listed(wait.kind) && (!period || touches(waits, *edge, *period)) && states_wait(in, wait);
+  };
+  if (in.clause.find("host") != nullptr) {
+    for (const HostIndex host : in.run.hosts_named(name_in(in, "host")))
+      if (std::any_of(in.run.edges_by_host[host].begin(), in.run.edges_by_host[host].end(), is_stated)) return true;
+    return false;
+  }
+  for (std::size_t kind = 0; kind < in.run.edges_by_kind.size(); ++kind)
+    if (const std::vector<const WaitEdge*>& edges = in.run.edges_by_kind[kind];
+        is_listed(static_cast<WaitKind>(kind)) && std::any_of(edges.begin(), edges.end(), is_stated))
+      return true;
+  return false;
+}
+
 // The state was recorded. Other predicates check its times against exact events.
 bool was_seen(In in) {
   for (const ControlOutage& outage : in.run.facts.control->outages)
     for (const ControlOutage::Phase& phase : outage.phases)
       if (has_element(split_at(in.operand, ","), name(phase.block.wait.kind)) && states_wait(in, phase.block.wait))
         return true;
-  return !stated_edges(in).empty();
+  return has_stated_edge(in, std::nullopt);
 }
 
 // The samples have the state. For a cause, they have it in its period.
-bool was_sampled(In in) {
-  for (const WaitEdge* edge : stated_edges(in))
-    if (!in.step.period || touches(in.run.facts.waits, *edge, *in.step.period)) return true;
-  return false;
-}
+bool was_sampled(In in) { return has_stated_edge(in, in.step.period); }
 
 // A state without a period can come from the measured parts of a latency, which also show waits between two samples.
 bool was_queued(In in) {
@@ -133,17 +140,22 @@ std::optional<std::int64_t> value_in(const Config& config, const KafkaSetting& s
 }
 
 bool is_client_setting(In in, const KafkaSetting& setting, std::int64_t stated) {
-  for (HostIndex host = 0; host < static_cast<HostIndex>(in.run.facts.hosts.size()); ++host) {
+  const auto has_value = [&](HostIndex host) {
     const HostFact& client = in.run.facts.hosts[host];
-    if (in.clause.find("host") != nullptr ? !states_host(in, "host", host) : !concerns(in, host)) continue;
     if (client.kind == HostFact::Kind::producer) {
       const ProducerConfig& config = in.run.view.scenario().producers[static_cast<std::size_t>(client.spec)].config;
-      if (value_in(config, setting) == stated || value_in(config.client, setting) == stated) return true;
-    } else if (client.kind == HostFact::Kind::consumer) {
-      const ConsumerConfig& config = in.run.view.consumer_driver(host)->member.config;
-      if (value_in(config, setting) == stated || value_in(config.client, setting) == stated) return true;
+      return value_in(config, setting) == stated || value_in(config.client, setting) == stated;
     }
+    if (client.kind != HostFact::Kind::consumer) return false;
+    const ConsumerConfig& config = in.run.view.consumer_driver(host)->member.config;
+    return value_in(config, setting) == stated || value_in(config.client, setting) == stated;
+  };
+  if (in.clause.find("host") != nullptr) {
+    const std::vector<HostIndex> named = in.run.hosts_named(name_in(in, "host"));
+    return std::any_of(named.begin(), named.end(), has_value);
   }
+  for (HostIndex host = 0; host < static_cast<HostIndex>(in.run.facts.hosts.size()); ++host)
+    if (has_value(host) && concerns(in, host)) return true;
   return false;
 }
 

@@ -345,8 +345,9 @@ class Runner {
       if (results.size() == file->size()) tell_variants(*file++, results);
       return true;
     };
-    progress_.advise(say(options_.focus || !focus_obstacle(*all.front()).reason.empty() ? "run.quicker.smaller"
-                                                                                        : "run.quicker.focus"));
+    progress_.advise([first = all.front(), is_focused = options_.focus] {
+      return say(is_focused || !focus_obstacle(*first).reason.empty() ? "run.quicker.smaller" : "run.quicker.focus");
+    });
     const ProgressLine line{progress_};
     bool whole = true;
     const auto keep_unfinished_file = [&] {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <ostream>
+#include <utility>
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
@@ -82,8 +83,10 @@ void Progress::show(const Scenario& scenario, std::uint64_t events, Instant now,
   line += settles ? " simulated, in the settle phase" : " simulated";
   const std::string work = ", " + grouped(static_cast<std::int64_t>(events)) + " events";
   std::string left = length ? time_left(spent(), share) : "";
-  if (!quicker_.empty() && !scenario.outside && (spent() > 1min || (share > 0 && spent() / share > 1min)))
-    left += "; " + quicker_;
+  if (!scenario.outside && (spent() > 1min || (share > 0 && spent() / share > 1min))) {
+    if (find_quicker_) quicker_ = std::exchange(find_quicker_, nullptr)();
+    if (!quicker_.empty()) left += "; " + quicker_;
+  }
   if (width(line) + width(work) + width(left) <= room()) line += work;
   put(line + left);
 }

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <utility>
 
@@ -31,8 +32,8 @@ class Progress {
   void show_bar(std::size_t done, std::size_t of, const char* noun, std::size_t failed);
   /// Work whose end nobody knows: how long it has taken so far.
   void show_search(const std::string& what);
-  /// What show() adds when the work will take more than a minute.
-  void advise(std::string quicker) { quicker_ = std::move(quicker); }
+  /// What show() adds when the work will take more than a minute. It calls the function at most once.
+  void advise(std::function<std::string()> quicker) { find_quicker_ = std::move(quicker); }
   void clear();
 
  private:
@@ -48,6 +49,7 @@ class Progress {
   const Clock::time_point begin_ = Clock::now();
   Clock::time_point next_ = begin_ + std::chrono::seconds{1};
   bool shown_ = false;
+  std::function<std::string()> find_quicker_;
   std::string quicker_;
 };
 

@@ -41,6 +41,9 @@ class MachineHistory : public MachineSteps {
   MachineHistory(const View& view, const Facts& facts)
       : view_{view}, facts_{facts}, phases_(facts.hosts.size(), ProcessFact::Phase::down), ends_(facts.hosts.size()) {
     states.resize(facts.hosts.size());
+    std::vector<std::vector<HostIndex>> guests(facts.hosts.size());  // the hosts in each host's process
+    for (std::size_t host = 0; host < guests.size(); ++host)
+      guests[facts.hosts[host].process].push_back(static_cast<HostIndex>(host));
     std::map<Instant, Changes> changes{{kStart, {}}};
     for (const ProcessFact& process : facts.processes) changes[process.stamp.at].processes.push_back(&process);
     for (std::size_t id = 0; id < facts.impairments.size(); ++id) {
@@ -55,7 +58,14 @@ class MachineHistory : public MachineSteps {
       for (const ProcessFact* process : change.processes)
         if (process->phase == ProcessFact::Phase::down && phases_[process->host] != ProcessFact::Phase::down)
           states[process->host].emplace_back(at, ends_[facts.hosts[process->host].process].value_or("stopped"));
-      add_steps(at);
+      if (at == changes.begin()->first || !change.begun.empty() || !change.ended.empty()) {
+        add_steps(at);
+        continue;
+      }
+      for (const ProcessFact* process : change.processes) {
+        add_step(at, process->host);
+        for (const HostIndex guest : guests[process->host]) add_step(at, guest);
+      }
     }
   }
 
@@ -81,20 +91,22 @@ class MachineHistory : public MachineSteps {
   }
 
   void add_steps(Instant at) {
-    Links blocked;
+    blocked_.clear();
     for (const std::size_t id : in_force_)
       for (const auto& [from, to] : facts_.impairments[id].links)
         if (facts_.impairments[id].kind == ImpairmentKind::partitioned &&
             (facts_.hosts[from].is_server() || facts_.hosts[to].is_server()))
-          blocked.emplace(from, to);
-    for (std::size_t host = 0; host < states.size(); ++host) {
-      const std::string_view state = state_of(static_cast<HostIndex>(host), blocked);
-      if (states[host].empty() || states[host].back().second != state) states[host].emplace_back(at, state);
-    }
-    if (cuts.empty() ? !blocked.empty() : cuts.back().second != blocked) cuts.emplace_back(at, std::move(blocked));
+          blocked_.emplace(from, to);
+    for (std::size_t host = 0; host < states.size(); ++host) add_step(at, static_cast<HostIndex>(host));
+    if (cuts.empty() ? !blocked_.empty() : cuts.back().second != blocked_) cuts.emplace_back(at, blocked_);
   }
 
-  std::string_view state_of(HostIndex host, const Links& blocked) const {
+  void add_step(Instant at, HostIndex host) {
+    const std::string_view state = state_of(host);
+    if (states[host].empty() || states[host].back().second != state) states[host].emplace_back(at, state);
+  }
+
+  std::string_view state_of(HostIndex host) const {
     const HostIndex process = facts_.hosts[host].process;
     if (phases_[host] == ProcessFact::Phase::down) return ends_[process].value_or("not started");
     std::string_view degraded;  // by the fault that began last, so that a long fault hides no shorter one
@@ -105,7 +117,7 @@ class MachineHistory : public MachineSteps {
     }
     if (phases_[host] == ProcessFact::Phase::starting) return "starting";
     if (phases_[host] == ProcessFact::Phase::stopping) return "stopping";
-    if (!blocked.empty() && is_isolated(host, blocked)) return "cut off";
+    if (!blocked_.empty() && is_isolated(host)) return "cut off";
     return degraded.empty() ? "running" : degraded;
   }
 
@@ -120,12 +132,12 @@ class MachineHistory : public MachineSteps {
   }
 
   // A client talks only to the brokers.
-  bool is_isolated(HostIndex host, const Links& blocked) const {
+  bool is_isolated(HostIndex host) const {
     for (std::size_t index = 0; index < facts_.hosts.size(); ++index) {
       const auto other = static_cast<HostIndex>(index);
       const bool is_peer = facts_.hosts[host].is_server() ? other != host && facts_.hosts[other].is_server()
                                                           : facts_.hosts[other].kind == HostFact::Kind::broker;
-      if (is_peer && !blocked.contains({host, other}) && !blocked.contains({other, host})) return false;
+      if (is_peer && !blocked_.contains({host, other}) && !blocked_.contains({other, host})) return false;
     }
     return true;
   }
@@ -135,6 +147,7 @@ class MachineHistory : public MachineSteps {
   std::vector<ProcessFact::Phase> phases_;             // by host
   std::vector<std::optional<std::string_view>> ends_;  // by host: how its last process ended
   std::set<std::size_t> in_force_;                     // the impairments that do not end a process
+  Links blocked_;                                      // by these impairments
 };
 
 }  // namespace

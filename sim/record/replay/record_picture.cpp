@@ -17,6 +17,7 @@
 #include "sim/run/progress/log_records.hpp"
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/workload/record_keys.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/run/world/view.hpp"
@@ -141,13 +142,12 @@ void RecordPictures::noted(const World& world, HostIndex who, const Note& note) 
 void RecordPictures::poll_returned(const World& world, HostIndex who, const PollReturned& returned) {
   if (too_large_) return;
   const View view{world};
-  for (const GroupSpec& group : view.scenario().consumers)
-    for (const ConsumerDriver& member : view.members(view.group(group.name)))
-      for (const PolledRecords& range : returned.records) {
-        if (member.host != who) break;
-        if (range.count > kMaxRecords) return give_up();
-        receive(view, group.name, range);
-      }
+  const ConsumerDriver* member = view.consumer_driver(who);
+  if (member == nullptr) return;
+  for (const PolledRecords& range : returned.records) {
+    if (range.count > kMaxRecords) return give_up();
+    receive(view, view.scenario().consumers[member->group].name, range);
+  }
 }
 
 // The history does not know this range yet.
@@ -202,16 +202,17 @@ void RecordPictures::add_groups(const View& view, TopicPartition tp, PartitionPi
   for (const GroupSpec& spec : view.scenario().consumers) {
     const GroupOwners owners{view, spec.name};
     const GroupProgress& progress = owners.progress();
-    const GroupHistory& history = *view.history().group(spec.name);
     PartitionPicture::Group group{spec.name, "", -1, -1, {}};
     if (const auto found = received_.find({spec.name, tp}); found != received_.end()) group.received = found->second;
     const bool ordinary = progress.kind() == GroupProgress::Kind::ordinary;
     if (ordinary) group.committed = owners.committed(tp).value();
-    group.lag = progress.lag(LagKind::unprocessed, tp).value_or(0);
     if (const Host* owner = ordinary ? owners.owner(tp) : nullptr) {
       group.member = owner->name;
       group.position = owner->consumer()->position(tp).value();
     }
+    if (group.member.empty() && group.committed < 0 && group.received.empty()) continue;
+    group.lag = progress.lag(LagKind::unprocessed, tp).value_or(0);
+    const GroupHistory& history = *view.history().group(spec.name);
     const auto delivered = history.partitions.find(tp);
     for (PartitionPicture::Received& received : group.received)
       received.processed =
@@ -224,8 +225,7 @@ void RecordPictures::add_groups(const View& view, TopicPartition tp, PartitionPi
             received.processed = true;
       });
     }
-    if (!group.member.empty() || group.committed >= 0 || !group.received.empty())
-      picture.groups.push_back(std::move(group));
+    picture.groups.push_back(std::move(group));
   }
 }
 

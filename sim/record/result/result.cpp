@@ -28,6 +28,7 @@
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
@@ -350,10 +351,9 @@ class Filler {
       result.generation = summary->epoch;
       result.consumer_protocol = summary->type == GroupType::consumer;
     }
-    const std::string prefix = name + "/";
-    for (const Host& host : view_.hosts()) {
-      if (host.role != Role::consumer || host.consumer() == nullptr || host.name.compare(0, prefix.size(), prefix) != 0)
-        continue;
+    for (const ConsumerDriver& member : view_.members(view_.group(name))) {
+      const Host& host = view_.host(member.host);
+      if (host.consumer() == nullptr) continue;
       std::vector<std::string> owned;
       for (const TopicPartition tp : host.consumer()->assignment()) owned.push_back(view_.names().name(tp));
       for (const TopicPartition tp : host.consumer()->assignment())

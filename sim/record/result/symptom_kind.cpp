@@ -157,17 +157,23 @@ void add_amount(std::int64_t& total, SymptomKind kind, std::int64_t value) {
   total = row(kind).time ? std::max(total, value) : total + value;
 }
 
-// Calls `visit(client, amount)` for each figure of this kind. End-to-end latency includes the waits of the producers,
-// so it counts only `for_one_client`.
+// Calls `visit(client, amount)` for each figure of this kind whose client matches the filter. End-to-end latency
+// includes the waits of the producers, so it counts only `for_one_client`.
 template <class Visit>
-void each_amount(const Result& result, SymptomKind kind, bool for_one_client, Visit&& visit) {
+void each_amount(const Result& result, SymptomKind kind, std::string_view filter, bool for_one_client, Visit&& add) {
+  const auto visit = [&](std::string_view name, std::int64_t value) {
+    if (matches_client(name, filter)) add(name, value);
+  };
+  const auto counts = [&](std::string_view name) {
+    return matches_client(name, filter) && !is_measured_by_output(result, name, kind);
+  };
   if (kind == SymptomKind::reassignment)
     for (const Finding& finding : result.findings)  // its client is a topic
       if (finding.kind == kind) visit(finding.client, finding.amount);
   for (const auto& [name, figures] : result.records)
-    if (!is_measured_by_output(result, name, kind)) visit(name, producer_amount(figures, kind));
+    if (counts(name)) add(name, producer_amount(figures, kind));
   for (const auto& [name, figures] : result.delivery)
-    if (!is_measured_by_output(result, name, kind)) visit(name, group_amount(figures, kind));
+    if (counts(name)) add(name, group_amount(figures, kind));
   for (const auto& [name, figures] : result.effects) visit(name, pipeline_amount(figures, kind));
   if (result.outside) {
     for (const auto& [name, figures] : result.outside->groups) visit(name, real_group_amount(figures, kind));
@@ -182,9 +188,10 @@ void each_amount(const Result& result, SymptomKind kind, bool for_one_client, Vi
   if (kind == SymptomKind::lag) {
     // A group that never commits has no lag, but it can still leave records unread.
     std::map<std::string_view, std::int64_t> unread;
-    for (const auto& [name, figures] : result.delivery) unread.try_emplace(name, figures["unread"]);
+    for (const auto& [name, figures] : result.delivery)
+      if (matches_client(name, filter)) unread.try_emplace(name, figures["unread"]);
     for (const auto& [name, figures] : result.lag)
-      visit(name, std::max(figures.with_traffic.value_or(0), unread[name]));
+      if (matches_client(name, filter)) add(name, std::max(figures.with_traffic.value_or(0), unread[name]));
   }
   if (kind == SymptomKind::pause)
     for (const auto& [name, figures] : result.groups) visit(name, figures.longest_pause().count());
@@ -210,9 +217,8 @@ std::int64_t amount(const Result& result, SymptomKind kind, std::string_view fil
   if (kind == SymptomKind::controller) return result.longest_controller_outage.count();
   if (kind == SymptomKind::diverged) return count_diverged_offsets(result, filter);
   std::int64_t total = 0;
-  each_amount(result, kind, !filter.empty(), [&](std::string_view name, std::int64_t value) {
-    if (matches_client(name, filter)) add_amount(total, kind, value);
-  });
+  each_amount(result, kind, filter, !filter.empty(),
+              [&](std::string_view, std::int64_t value) { add_amount(total, kind, value); });
   return total;
 }
 
@@ -243,7 +249,7 @@ std::vector<std::string> clients_of(const Result& result) {
 
 std::vector<std::pair<std::string, std::int64_t>> amounts_by_client(const Result& result, SymptomKind kind) {
   std::map<std::string_view, std::int64_t> totals;
-  each_amount(result, kind, true, [&](std::string_view name, std::int64_t value) {
+  each_amount(result, kind, "", true, [&](std::string_view name, std::int64_t value) {
     add_amount(totals[without_member(name)], kind, value);
   });
   const bool of_cluster = kind == SymptomKind::controller || kind == SymptomKind::diverged;

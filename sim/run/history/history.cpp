@@ -1,8 +1,11 @@
 #include "sim/run/history/history.hpp"
 
 #include <algorithm>
+#include <map>
+#include <string_view>
 
 #include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 #include "sim/run/history/takeovers.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
@@ -12,18 +15,24 @@ namespace kafkasim::sim {
 History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::string> hosts, bool keep_deliveries)
     : names_{std::move(names)}, hosts_{std::move(hosts)}, keep_deliveries_{keep_deliveries} {
   has_mirror_ = static_cast<bool>(scenario.mirror);
+  std::multimap<std::string_view, HostIndex> host_by_name;
+  for (HostIndex i = 0; i < hosts_.size(); ++i) host_by_name.emplace(hosts_[i], i);
   for (const ProducerSpec& producer : scenario.producers) {
     has_transactions_ = has_transactions_ || !producer.transactional_id.empty();
-    for (HostIndex i = 0; i < hosts_.size(); ++i)
-      if (hosts_[i] == producer.name) {
-        producers_[i].runs_in_member = !producer.member.empty();
-        if (producer.pipeline.empty())
-          producers_[i].forwards_for = producer.member.substr(0, producer.member.rfind('/'));
-      }
+    const auto host = host_by_name.find(producer.name);
+    if (host == host_by_name.end()) continue;
+    ProducerHistory& history = producers_[host->second];
+    history.runs_in_member = !producer.member.empty();
+    if (producer.pipeline.empty()) history.forwards_for = producer.member.substr(0, producer.member.rfind('/'));
   }
   for (HostIndex i = 0; scenario.outside && i < hosts_.size(); ++i)
     if (scenario.outside->has_application(hosts_[i])) producers_[i].outside = has_transactions_ = true;
-  for (const GroupSpec& spec : scenario.consumers) {
+  // An insertion moves all groups with a later name.
+  std::vector<std::string_view> group_names;
+  for (const GroupSpec& spec : scenario.consumers) group_names.push_back(spec.name);
+  groups_.reserve(group_names.size());
+  for (const std::size_t number : alphabetical_order(group_names)) {
+    const GroupSpec& spec = scenario.consumers[number];
     GroupHistory& group = groups_[spec.name];
     group.name = spec.name;
     group.has_read_uncommitted = spec.members.empty() && !spec.prototype.reads_committed();
@@ -34,8 +43,8 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
   for (const GroupSpec& group : scenario.consumers) {
     group_places_.push_back(groups_.index_of(groups_.find(group.name)));
     const std::string prefix = group.name + "/";
-    for (HostIndex i = 0; i < hosts_.size(); ++i)
-      if (hosts_[i].starts_with(prefix) && !producers_.contains(i)) group_by_host_[i] = group_places_.back();
+    for (auto at = host_by_name.lower_bound(prefix); at != host_by_name.end() && at->first.starts_with(prefix); ++at)
+      if (!producers_.contains(at->second)) group_by_host_[at->second] = group_places_.back();
   }
   const auto id_of = [this](const std::string& topic) {
     const auto found = std::find(names_->topics.begin(), names_->topics.end(), topic);

@@ -27,22 +27,22 @@ void LogSummary::add_batch(const Batch& batch, bool starts_segment) {
 }
 
 bool LogSummary::add_records(HostIndex producer, PayloadId id, const Payload& payload, bool is_final) {
-  std::int64_t& latest = latest_[producer];
-  const bool mergeable = is_final && in_order(payload.runs, latest);
+  Latest& latest = latest_[producer];
+  const bool mergeable = is_final && in_order(payload.runs, latest.record);
   RecordSummary range{.producer = producer,
                       .begin = payload.runs.front().first,
                       .end = payload.runs.back().first + payload.runs.back().count,
                       .count = payload.records,
                       .payload = mergeable ? PayloadId{} : id,
                       .base_offset = end_ - payload.records};
-  for (const RecordRun& run : payload.runs) latest = std::max(latest, run.first + run.count);
+  for (const RecordRun& run : payload.runs) latest.record = std::max(latest.record, run.first + run.count);
   std::vector<RecordSummary>& records = segments_.back().records;
-  auto last = records.rbegin();
-  while (last != records.rend() && last->producer != producer) ++last;
-  if (mergeable && last != records.rend() && !last->kept()) {
+  RecordSummary* const last = latest.summary < records.size() ? &records[latest.summary] : nullptr;
+  if (mergeable && last != nullptr && last->producer == producer && !last->kept()) {
     last->end = range.end;
     last->count += range.count;
   } else {
+    latest.summary = records.size();
     records.push_back(range);
   }
   return mergeable;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <boost/container/deque.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <vector>
 
@@ -68,9 +69,16 @@ class LogSummary {
   FIELDS(end_, segments_, latest_)
 
  private:
+  struct Latest {
+    std::int64_t record = 0;  // the index after the producer's latest record
+    std::size_t summary = 0;  // its last one in the last segment, if that segment has one
+    friend bool operator==(const Latest&, const Latest&) = default;
+    FIELDS(record, summary)
+  };
+
   Offset end_{0};
   boost::container::deque<SegmentSummary> segments_;
-  DenseMap<HostIndex, std::int64_t> latest_;  // the index after each producer's latest record
+  DenseMap<HostIndex, Latest> latest_;
 };
 
 }  // namespace kafkasim::sim

@@ -3,6 +3,7 @@
 #include "core/replication/partition.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
@@ -51,9 +52,8 @@ Value producer_codec_time(const Asked& asked) {
 
 Value group_codec_time(const Asked& asked) {
   Duration sum{};
-  for (const Host& host : asked.view.hosts())
-    if (host.role == Role::consumer && host.name.starts_with(asked.subject.group + "/"))
-      sum += codec_work_of(asked, host.index).cpu;
+  for (const ConsumerDriver& member : asked.view.members(asked.view.group(asked.subject.group)))
+    sum += codec_work_of(asked, member.host).cpu;
   return Value::duration(sum);
 }
 

@@ -64,11 +64,12 @@ const Wait* throttle_between(const FactIndex& index, HostIndex client, HostIndex
 
 DecisionId too_old_at(const FactIndex& index, HostIndex server, Instant at) {
   DecisionId found;
-  for (std::size_t id = 0; id < index.facts.decisions.size() && index.facts.decisions[id].stamp.at <= at; ++id) {
-    const DecisionFact& fact = index.facts.decisions[id];
-    if (fact.decided.decision == Decision::controller_too_old && fact.host == server) found = id;
-    if (fact.decided.decision == Decision::broker_too_old && index.host_of(fact.decided.broker) == server) found = id;
-  }
+  for (const Decision kind : {Decision::controller_too_old, Decision::broker_too_old})
+    for (const std::size_t id : index.decisions_of(kind)) {
+      const DecisionFact& fact = index.facts.decisions[id];
+      const HostIndex host = kind == Decision::controller_too_old ? fact.host : index.host_of(fact.decided.broker);
+      if (host == server && fact.stamp.at <= at) found = std::max(id, found.value_or(0));
+    }
   if (!found) return found;
   // A later process has its own decision if it is too old as well.
   for (const StartFact& start : index.facts.starts)

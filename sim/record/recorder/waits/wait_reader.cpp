@@ -65,6 +65,9 @@ const std::vector<WaitReader::Root>& WaitReader::read(const World& world, Instan
   work_ = 1 + std::ssize(world.producers) / 4 + std::ssize(world.consumers) / 2;
   roots_.clear();
   envelopes_.clear();
+  oldest_envelopes_.clear();
+  parked_.clear();
+  brokers_in_parked_.clear();
   if (metadata_->end != metadata_end_) read_metadata();
   read_producers();
   for (std::int32_t group = 0; group < std::ssize(groups_); ++group)

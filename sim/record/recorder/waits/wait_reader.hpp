@@ -4,9 +4,11 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "core/base/id_map.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/group/group_description.hpp"
 #include "sim/record/control/control_plane.hpp"
 #include "sim/record/facts/waits.hpp"
@@ -76,6 +78,10 @@ class WaitReader {
     Instant rebalancing_since = kNever;
     bool consumer_protocol = false;               // a running coordinator has it as a consumer group in this sample
     std::optional<ConsumerGroup> consumer_group;  // read at most once in a sample
+  };
+  struct Parked {
+    SmallVector<const core::ParkedProduce*, 1> produces;
+    const core::ParkedFetch* fetch = nullptr;
   };
   struct Client {
     std::size_t driver = 0;             // in World::producers or World::consumers
@@ -230,7 +236,11 @@ class WaitReader {
   Wait request(HostIndex sender, NodeId node, ChannelId channel) const;
   /// Adds the wait for a request that any broker can serve, such as Metadata.
   void add_lookup(HostIndex client, const core::NetworkClient& network, std::int32_t api);
-  const core::ParkedFetch* parked_fetch(const Wait& request) const;
+  const core::ParkedFetch* parked_fetch(const Wait& request);
+  /// The parked requests of a connection to this broker.
+  const Parked& parked_at(const Host& broker, ConnectionId id);
+  /// Null if the connection carries no message.
+  const Envelope* oldest_envelope(ConnectionId id);
   const std::vector<const Envelope*>& envelopes();
   /// The quota that throttles the connection of a request, or did so less than `ago` before.
   std::optional<Wait> throttle(const Wait& request, Duration ago = {}) const;
@@ -273,6 +283,9 @@ class WaitReader {
   std::vector<Root> roots_;
   std::vector<Pending> pending_;  // by partition, then host
   std::vector<const Envelope*> envelopes_;
+  std::unordered_map<ConnectionId, const Envelope*> oldest_envelopes_;
+  std::unordered_map<ConnectionId, Parked> parked_;
+  std::vector<HostIndex> brokers_in_parked_;
   std::vector<Wait>* targets_ = nullptr;
 };
 

@@ -1,6 +1,7 @@
 // Finds the state of the oldest request of a connection. A broker serves a connection's requests one at a time.
 #include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/world/quota_state.hpp"
 
@@ -85,15 +86,24 @@ void WaitReader::add_lookup(HostIndex client, const core::NetworkClient& network
     if (connection.state == best) add(request(client, node, network.channel(node)));
 }
 
-const core::ParkedFetch* WaitReader::parked_fetch(const Wait& request) const {
+const WaitReader::Parked& WaitReader::parked_at(const Host& broker, ConnectionId id) {
+  static const Parked kNothing;
+  if (!has_element(brokers_in_parked_, broker.index)) {
+    brokers_in_parked_.push_back(broker.index);
+    const core::ReplicaManager& replicas = broker.broker()->replicas();
+    replicas.waiting_produces().each(
+        [this](const core::ParkedProduce& produce) { parked_[produce.token.connection].produces.push_back(&produce); });
+    replicas.waiting_fetches().each(
+        [this](const core::ParkedFetch& fetch) { parked_[fetch.token.connection].fetch = &fetch; });
+  }
+  const auto found = parked_.find(id);
+  return found == parked_.end() ? kNothing : found->second;
+}
+
+const core::ParkedFetch* WaitReader::parked_fetch(const Wait& request) {
   const auto& channels = host_at(request.host).channels;
   const auto channel = channels.find(request.channel);
-  const core::ParkedFetch* found = nullptr;
-  if (channel == channels.end()) return found;
-  host_at(request.peer).broker()->replicas().waiting_fetches().each([&](const core::ParkedFetch& fetch) {
-    if (fetch.token.connection == channel->second) found = &fetch;
-  });
-  return found;
+  return channel == channels.end() ? nullptr : parked_at(host_at(request.peer), channel->second).fetch;
 }
 
 const std::vector<const Envelope*>& WaitReader::envelopes() {
@@ -101,6 +111,18 @@ const std::vector<const Envelope*>& WaitReader::envelopes() {
     world_->network.envelopes().each([&](const Envelope& envelope) { envelopes_.push_back(&envelope); });
   work_ += 1 + std::ssize(envelopes_) / 32;
   return envelopes_;
+}
+
+// A response belongs to an older request than any that the server has not answered.
+const Envelope* WaitReader::oldest_envelope(ConnectionId id) {
+  if (const std::vector<const Envelope*>& all = envelopes(); oldest_envelopes_.empty())
+    for (const Envelope* envelope : all)
+      if (const Envelope*& oldest = oldest_envelopes_[envelope->connection];
+          oldest == nullptr ||
+          std::pair{envelope->to_server, envelope->sequence} < std::pair{oldest->to_server, oldest->sequence})
+        oldest = envelope;
+  const auto found = oldest_envelopes_.find(id);
+  return found == oldest_envelopes_.end() ? nullptr : found->second;
 }
 
 std::optional<Wait> WaitReader::throttle(const Wait& request, Duration ago) const {
@@ -133,13 +155,7 @@ void WaitReader::expand_request(const Wait& wait) {
       blame(impairments_->on_link(wait.peer, wait.host, ImpairmentKind::messages_held, ImpairmentTracker::kInForce));
     return;
   }
-  // A response belongs to an older request than any that the server has not answered.
-  const Envelope* oldest = nullptr;
-  for (const Envelope* envelope : envelopes())
-    if (envelope->connection == channel->second &&
-        (oldest == nullptr ||
-         std::pair{envelope->to_server, envelope->sequence} < std::pair{oldest->to_server, oldest->sequence}))
-      oldest = envelope;
+  const Envelope* oldest = oldest_envelope(channel->second);
   if (connection->muted && (oldest == nullptr || (oldest->to_server && oldest->began == kNever)))
     expand_parked(wait, channel->second);
   else if (oldest != nullptr)
@@ -158,15 +174,12 @@ void WaitReader::expand_unconnected(const Wait& wait) {
 void WaitReader::expand_parked(const Wait& wait, ConnectionId id) {
   const Host &sender = host_at(wait.host), &server = host_at(wait.peer);
   if (server.broker() == nullptr) return;
-  bool appended = false;
-  server.broker()->replicas().waiting_produces().each([&](const core::ParkedProduce& produce) {
-    if (produce.token.connection != id) return;
-    appended = true;
-    for (const core::ParkedProduce::Part& part : produce.partitions)
+  const auto& produces = parked_at(server, id).produces;
+  for (const core::ParkedProduce* produce : produces)
+    for (const core::ParkedProduce::Part& part : produce->partitions)
       if (!part.done) add(replication(server, part.partition));
-  });
   const auto* side = client_side(sender, wait.channel);
-  if (appended || side == nullptr || side->in_flight.empty()) return;
+  if (!produces.empty() || side == nullptr || side->in_flight.empty()) return;
   const core::InFlight& oldest = side->in_flight.front();
   if (oldest.is<FetchRequest>() || oldest.is<JoinGroupRequest>()) return;
   if (sender.producer() != nullptr && !sender.producer()->transactions().enabled()) return;
