@@ -1,6 +1,7 @@
 // Explains latency by the waits of one delayed record. Waits that are too short for that are explained together.
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 #include <utility>
 
 #include "core/base/stable_order.hpp"
@@ -290,12 +291,12 @@ void explain_by_producer(const Analyzer& analyzer, std::int32_t group, Finding& 
   const Cause cause = finding.explanation.cause;
   const bool transport = cause == Cause::far_away || cause == Cause::small_fetches || cause == Cause::full_links;
   if (cause != Cause::unknown && !(transport && analyzer.result.bottleneck)) return;
-  const std::vector<ReadProgress>& progress = analyzer.facts.waits.progress;
+  std::set<TopicPartition> consumed;
+  for (const ReadProgress& progress : analyzer.facts.waits.progress)
+    if (progress.group == group) consumed.insert(progress.partition);
   for (const auto& [host, producer] : analyzer.index.view.history().producers()) {
     bool feeds_group = false;
-    for (const auto& [tp, counts] : producer.by_partition)
-      for (const ReadProgress& consumed : progress)
-        feeds_group = feeds_group || (consumed.group == group && consumed.partition == tp);
+    for (const auto& [tp, counts] : producer.by_partition) feeds_group = feeds_group || consumed.contains(tp);
     if (!feeds_group) continue;
     for (const Finding& produced : analyzer.findings)
       if (produced.kind == finding.kind && produced.scope == finding.scope &&

@@ -252,7 +252,6 @@ class FactState {
 
   // record_cleanup.cpp
   void on(HostIndex origin, const TopicDeleted& note);
-  static void extend_spans(PartitionState& state, const SegmentSpan& batch);
   void on(HostIndex origin, const SegmentsDeleted& note);
   void on(HostIndex origin, const LogCompacted& note);
   void add_deletion(HostIndex origin, const SegmentsDeleted& note, PartitionState& state);
@@ -260,6 +259,7 @@ class FactState {
   void count_removed(TopicPartition tp, IdMap<HostIndex, std::int64_t>& records);
 
   // record_producers.cpp
+  static void extend_spans(PartitionState& state, const SegmentSpan& batch);
   void on(HostIndex origin, const BatchSent& note);
   void on(HostIndex origin, const LogAppended& note);
   void on(HostIndex origin, const HighWatermarkMoved& note);

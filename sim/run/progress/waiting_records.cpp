@@ -263,8 +263,12 @@ Instant GroupWaits::oldest_in_batch(const View& view, const Partition& partition
 Instant GroupWaits::oldest_in_producers(const View& view, const std::vector<UnansweredRecords>& records) {
   const GroupHistory& group = view.history().group(id_);
   Instant oldest = kNever;
-  if (group.began.empty()) return oldest;
-  for (const UnansweredRecords& waiting : records) {
+  if (group.began.empty() || partitions_.empty()) return oldest;
+  const TopicId lowest = partitions_.front().id.topic, highest = partitions_.back().id.topic;
+  auto at = std::partition_point(records.begin(), records.end(),
+                                 [lowest](const UnansweredRecords& one) { return one.partition.topic < lowest; });
+  for (; at != records.end() && at->partition.topic <= highest; ++at) {
+    const UnansweredRecords& waiting = *at;
     const Partition* partition = waiting.sent < oldest ? find(waiting.partition) : nullptr;
     if (partition == nullptr) continue;
     if (!waiting.is_closed) {

@@ -44,8 +44,8 @@ class GroupWaits {
  public:
   GroupWaits(const View& view, GroupId group);
 
-  /// The oldest send time of such a record, or kNever. `in_producers` has the records of all producers. A preloaded
-  /// record counts from time 0.
+  /// The oldest send time of such a record, or kNever. `in_producers` has the records of all producers, sorted by
+  /// topic. A preloaded record counts from time 0.
   Instant oldest(const View& view, const std::vector<UnansweredRecords>& in_producers);
   /// Whether a member was processing records at the last call. The result can then change without an event.
   bool is_busy() const { return is_busy_; }

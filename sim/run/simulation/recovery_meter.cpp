@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/stable_order.hpp"
 #include "sim/run/timeline/timeline_progress.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/world.hpp"
@@ -160,6 +161,10 @@ bool RecoveryMeter::read_waits(const World& world, Instant now) {
   unanswered_.clear();
   for (std::size_t i = 0; i < producers_.size(); ++i)
     oldest_of_producers_[i] = producers_[i].oldest(view, world.producers[i], unanswered_);
+  const auto by_topic = [](const UnansweredRecords& a, const UnansweredRecords& b) {
+    return a.partition.topic < b.partition.topic;
+  };
+  if (!std::is_sorted(unanswered_.begin(), unanswered_.end(), by_topic)) stable_order(unanswered_, by_topic);
   for (std::size_t i = 0; i < groups_.size(); ++i) oldest_of_groups_[i] = groups_[i].oldest(view, unanswered_);
   for (Client& client : clients_) {
     client.oldest = client.group ? oldest_of_groups_[*client.group] : kNever;
