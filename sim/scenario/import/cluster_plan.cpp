@@ -245,7 +245,7 @@ class ClusterPlanner {
       needed = std::max(needed, combined_);
     }
     plan_.brokers.resize(static_cast<std::size_t>(std::min(needed, kMostBrokers)));
-    plan_.has_assumed_brokers = described < brokers();
+    plan_.has_assumed_brokers = described == 1 || described < brokers();  // one broker does not show the others
     if (described == 0)
       imported_.remark("The files describe no broker, so the scenario has " + std::to_string(brokers()) + ".");
     else if (described < brokers())

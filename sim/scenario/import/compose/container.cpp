@@ -5,6 +5,7 @@
 #include "sim/scenario/import/compose/images.hpp"
 #include "sim/scenario/import/compose/interpolation.hpp"
 #include "sim/scenario/import/compose/tools.hpp"
+#include "sim/scenario/import/kubernetes/helm_commands.hpp"
 #include "sim/scenario/import/readers.hpp"
 
 namespace kafkasim::sim {
@@ -25,6 +26,20 @@ constexpr ServiceKind kServiceKinds[] = {
     {"kafka-connect server-connect debezium/connect debezium/server", "Kafka Connect is not modelled"},
     {"schema-registry karapace apicurio", "the schema registry is not imported; it may store its data in Kafka"},
     {"ksql kafka-rest", "this client of Kafka is not imported"}};
+
+constexpr const char* kMentionsKafka = "it mentions Kafka; if it is a client, import its configuration, too";
+
+// Whether `image` has a word of the list `parts`. A project names its own images PROJECT-SERVICE, and the words of
+// PROJECT do not say what the service runs.
+bool image_names(const std::string& image, const Container& container, std::string_view parts) {
+  const std::string name = image.substr(0, image.find_first_of(":@", image.rfind('/') + 1));
+  const std::string service = container.label.substr(container.label.rfind(' ') + 1);
+  if (!name.ends_with("-" + service) && !name.ends_with("_" + service)) return has_any_part(image, parts);
+  const Words words = list_items(parts, " ");
+  return std::any_of(words.begin(), words.end(), [&](const std::string& part) {
+    return has_part(name, part) && name.rfind(part) + part.size() > name.size() - service.size();
+  });
+}
 
 std::string container_label(const Container& container, const ImportedConfig& imported) {
   return container.label.empty() ? imported.place : container.label;
@@ -49,7 +64,7 @@ bool calls_local_kafka(const ShellCall& call) {
 }
 
 bool is_zookeeper(const Container& container, const ShellTrace& trace) {
-  return has_part(base_name(container.image), "zookeeper") ||
+  return image_names(base_name(container.image), container, "zookeeper") ||
          std::any_of(trace.calls.begin(), trace.calls.end(),
                      [](const ShellCall& call) { return program_name(call.words[0]) == "zookeeper-server-start"; });
 }
@@ -106,7 +121,7 @@ bool read_client(const Container& container, bool calls_tool, ImportedConfig& im
       (!names.empty() || has_part(container.image, "kafka") || names_kafka(command, command)) && !has_framework)
     imported.omit(compose::container_label(container, imported),
                   family_of(container.image) == ImageFamily::none
-                      ? "it mentions Kafka; if it is a client, import its configuration, too"
+                      ? kMentionsKafka
                       : "it has a Kafka image, but its command does not seem to start a broker");
   else if (names.empty())
     return calls_tool;
@@ -171,7 +186,12 @@ Container container_of(const InputFile& file) {
 bool read_shell_file(const InputFile& file, ImportedConfig& imported) {
   imported.place = file.path;
   const Container container = container_of(file);
-  if (!container.command.empty()) return read_container(container, imported);
+  if (!container.command.empty()) {
+    const bool concerns_kafka = read_container(container, imported);
+    if (kubernetes::helm_commands(file).empty()) return concerns_kafka;
+    imported.omissions.erase({file.path, kMentionsKafka});  // the script installs the cluster
+    return true;
+  }
   const auto is_setting = [](const auto& variable) {
     const std::string& name = variable.first;
     std::string setting = lower_case(name.substr(std::min<std::size_t>(6, name.size())));
@@ -196,7 +216,7 @@ bool read_container(const Container& container, ImportedConfig& imported) {
   for (const std::string& path : trace.read_scripts) imported.add_referenced_file(path);
   const bool has_image = compose::family_of(container.image) != compose::ImageFamily::none;
   for (const auto& kind : compose::kServiceKinds)
-    if (!has_image && compose::has_any_part(container.image, kind.image_parts)) {
+    if (!has_image && compose::image_names(container.image, container, kind.image_parts)) {
       imported.omit(compose::container_label(container, imported), std::string{kind.reason},
                     kind.reason.empty() ? OmissionKind::deployment : OmissionKind::may_affect_result);
       compose::list_unread_scripts(trace, compose::read_tool_calls(trace, "", imported), imported);

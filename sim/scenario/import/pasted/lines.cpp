@@ -32,7 +32,8 @@ constexpr std::string_view kOutputMarks =
 constexpr std::string_view kConsumerBanner = "(KIP-848)|to try it out|See https:";
 constexpr std::string_view kRoutineLines =
     "at %(|at %$|at %/|at %<init>|at %<clinit>|Caused by:|... # more|... # common frames omitted|Note: This will|"
-    "Created topic|Completed updating|Defaulted container|SLF4J|Picked up|{code|{noformat}|<details>|</details>";
+    "Created topic|Completed updating|Defaulted container|SLF4J|Picked up|{code|{noformat}|<details>|</details>|"
+    ":: Spring Boot ::";
 
 std::string without_markup(std::string_view line) {
   constexpr std::size_t kNumberWidth = 6;  // of `cat -n`
@@ -209,6 +210,7 @@ bool is_noise(std::string_view text) {
   const bool is_logged =
       has_any(text, kLogLevels) || begins_with_any(text, "(org.|(kafka.|(io.|[org.%]|{\"log\":|\",|\"}");
   if (is_logged || begins_with_any(text, kRoutineLines)) return !resembles_output(text);
+  if (consists_of(text, " .,=_|()'`/\\")) return true;  // a banner, such as that of Spring Boot
   return is_punctuation(text) || (text.ends_with("Config)") && has_part(text, " (") && is_prefix(before(text, " (")));
 }
 

@@ -18,6 +18,9 @@ constexpr std::pair<std::string_view, std::string_view> kInternalTopicSettings[]
     {"__share_group_state", "share.coordinator.state.topic."}};
 
 constexpr std::string_view kUnlimitedRate = "1.7976931348623157E308";  // a default, as Java prints it
+// The table of settings has no defaults for those that Kafka has removed.
+constexpr std::string_view kDefaultsOfOlderClients =
+    " internal.leave.group.on.close=true internal.auto.downgrade.txn.commit=false ";
 
 // The import needs these settings of a broker whatever their value is.
 constexpr std::string_view kLayoutSettings =
@@ -200,6 +203,7 @@ Settings changed_settings(Section section, const Settings& listed, Release relea
   Settings changed;
   for (const auto& [name, value] : listed) {
     if (value.empty() || value == kUnlimitedRate || value.ends_with(".DefaultPartitioner")) continue;
+    if (has_part(kDefaultsOfOlderClients, " " + name + "=" + value + " ")) continue;
     const std::string text = name == "acks" && value == "-1" ? "all" : value;
     const KafkaSetting* setting = find_setting(section, name);
     const bool is_default =

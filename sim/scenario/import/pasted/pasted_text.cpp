@@ -1,6 +1,7 @@
 #include "sim/scenario/import/pasted/pasted_text.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -52,6 +53,13 @@ struct Headings {
   bool has_table = false;     // below the line that names `group`
 };
 
+// The part of a log from one start of a Spring Boot application to the next.
+struct ApplicationRun {
+  const Statement* start = nullptr;  // its name is that of the application
+  std::set<std::string> groups;
+  bool has_producer = false;
+};
+
 // Each add function returns the warning for its statement, or kUsed.
 class Collector {
  public:
@@ -72,8 +80,10 @@ class Collector {
       warn(statement, statement.problem);
       warn(statement, forget_earlier_start(statement));
       warn(statement, add(statements));
+      warn(statement, forget_earlier_producers(statement));
       if (!statement.settings.empty()) line_of_value_ = statement.last_line;
     }
+    for (const auto& [origin, runs] : runs_) warn_of_earlier_groups(runs);
   }
 
  private:
@@ -137,7 +147,7 @@ class Collector {
         return add_version(statement);
       case Kind::application_start:
         under_ = {};
-        groups_since_start_[origin_of(statement)].clear();
+        runs_[origin_of(statement)].push_back({&statement, {}});
         return kUsed;
       case Kind::subscription:
         return collect_subscription(statement, origin_of(statement), found_);
@@ -153,14 +163,47 @@ class Collector {
     return "not understood";
   }
 
+  ApplicationRun* run_of(const Statement& statement) {
+    const auto runs = runs_.find(origin_of(statement));
+    return runs == runs_.end() ? nullptr : &runs->second.back();
+  }
+
+  // Spring creates a producer for the first record, so a run without a producer replaces none.
+  std::string forget_earlier_producers(const Statement& statement) {
+    ApplicationRun* const run = run_of(statement);
+    if (run == nullptr || !under_.in_block || found_.blocks.back().section != Section::producer) return kUsed;
+    const std::string& application = found_.blocks.back().application = run->start->name;
+    if (std::exchange(run->has_producer, true)) return kUsed;
+    const auto is_earlier = [&](const LogBlock& block) {
+      return block.section == Section::producer && block.origin == origin_of(statement) &&
+             (block.application.empty() || block.application == application);
+    };
+    const auto open = std::prev(found_.blocks.end());
+    const auto end = std::remove_if(found_.blocks.begin(), open, is_earlier);
+    if (end == open) return kUsed;
+    found_.blocks.erase(end, open);
+    return "the application has started again, so this producer replaces its producers above; "
+           "pass the logs of several instances as separate files";
+  }
+
+  // The last run may have ended before a listener started, so a group that it lacks stays in the scenario.
+  void warn_of_earlier_groups(const std::vector<ApplicationRun>& runs) {
+    std::map<std::string, const ApplicationRun*> last_of_application, last_of_group;
+    for (const ApplicationRun& run : runs)
+      for (const std::string& group : run.groups) last_of_application[run.start->name] = last_of_group[group] = &run;
+    for (const auto& [group, run] : last_of_group)
+      if (const ApplicationRun* last = last_of_application[run->start->name]; last != run)
+        warn(*last->start, "this start has no member of group " + group + "; remove the group if it no longer runs");
+  }
+
   // The client ids can change from one start of an application to the next, so equal ids do not find the same member.
   std::string forget_earlier_start(const Statement& statement) {
     std::string name;
     if (statement.kind == Kind::subscription || statement.kind == Kind::assignment) name = statement.name;
     if (name.empty() && under_.in_block) name = value_in(statement.settings, "group.id");
     const std::string origin = origin_of(statement);
-    const auto groups = groups_since_start_.find(origin);
-    if (name.empty() || groups == groups_since_start_.end() || !groups->second.insert(name).second) return kUsed;
+    ApplicationRun* const run = run_of(statement);
+    if (name.empty() || run == nullptr || !run->groups.insert(name).second) return kUsed;
     std::size_t forgotten = std::erase_if(found_.blocks, [&](const LogBlock& block) {
       const bool is_open = under_.in_block && &block == &found_.blocks.back();
       return !is_open && block.origin == origin && value_in(block.config, "group.id") == name;
@@ -251,7 +294,7 @@ class Collector {
   void begin_block(Section section, const Statement& statement) {
     under_ = {};
     under_.in_block = true;
-    found_.blocks.push_back({section, {}, "", origin_of(statement)});
+    found_.blocks.push_back({section, {}, "", origin_of(statement), false, ""});
   }
 
   std::string origin_of(const Statement& statement) const { return path_ + ":" + std::to_string(statement.source); }
@@ -336,7 +379,7 @@ class Collector {
 
   const std::string& path_;
   Text& found_;
-  std::map<std::string, std::set<std::string>> groups_since_start_;  // by origin
+  std::map<std::string, std::vector<ApplicationRun>> runs_;  // by origin
   Headings under_;
   int table_ = 0, line_of_value_ = 0, line_of_file_ = 0;
 };

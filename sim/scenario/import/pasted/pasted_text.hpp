@@ -65,6 +65,7 @@ struct LogBlock {
   std::string version;  // of a broker
   std::string origin;   // the file and the container
   bool is_share = false;
+  std::string application;  // the Spring Boot application whose start is the last one above
 };
 
 inline constexpr int kUnknownBroker = -1;

@@ -107,6 +107,7 @@ bool take_assignment(std::string_view text, Reading& reading) {
 bool take_application_start(std::string_view text, Reading& reading) {
   if (!has_log_level(text) || !has_part(after(text, "Starting "), " with PID ")) return false;
   reading.statements.emplace_back().kind = Kind::application_start;
+  reading.statements.back().name = before(after(text, "Starting "), " ");
   return true;
 }
 

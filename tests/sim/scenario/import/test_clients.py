@@ -22,6 +22,8 @@ TWO = FOUR | {"consumers/g/members": 2}
 LIBRDKAFKA = {"consumers/g/client": "librdkafka"}
 COOPERATIVE = {"partition.assignment.strategy": "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"}
 START = "INFO 7 --- [main] example.Shop : Starting Shop using Java 25 with PID 7 (/shop.jar)\n"
+OTHER_START = START.replace("Shop", "Mailer")
+PRODUCER = "INFO ProducerConfig values:\n\tclient.id = {}\n\tlinger.ms = {}\n"
 SHARE = JAVA.replace("[Consumer", "[ShareConsumer")
 SHARED = {"consumers/g/share": True, "consumers/g/config": None}
 NEW_PROTOCOL = {"consumers/g/config": {"group.protocol": "consumer"}}
@@ -73,8 +75,14 @@ LOGS = {
         logged_member(1, "t") + logged_member(2, "u") + START + logged_member(3, "t") + logged_member(4, "u"),
         {"consumers/g/members": {1: {"topics": ["t"]}, 2: {"topics": ["u"]}}}, {14}),
     "start of another application": (
-        START + logged_member(1, "t", 7) + START + f"{JAVA.replace('=g', '=h')}Subscribed to topic(s): u",
+        START + logged_member(1, "t", 7) + OTHER_START + f"{JAVA.replace('=g', '=h')}Subscribed to topic(s): u",
         {"consumers/g/config": {"max.poll.records": 7}, "consumers/h/topics": ["u"]}, set()),
+    "restart without a group": (
+        f"{START}{JAVA}Subscribed to topic(s): t\n{START}{JAVA.replace('=g', '=h')}Subscribed to topic(s): u",
+        {"consumers/g/topics": ["t"], "consumers/h/topics": ["u"]}, {3}),
+    "banner": (
+        "  /\\_/`|,(_)\n :: Spring Boot ::   (v4.0.0)\n" + START + logged_member(1, "t"),
+        {"consumers/g/topics": ["t"]}, set()),
     "group leader": (
         JAVA + "Finished assignment for group at generation 2: "
         "{c-1-a=Assignment(partitions=[t-0]), c-1-b=Assignment(partitions=[t-2, t-3], userDataSize=4)}", TWO, set()),
@@ -288,6 +296,59 @@ def test_a_source_file_equals_the_pasted_code(tmp_path, name, text):
     (tmp_path / name).write_text(text)
     done = subprocess.run(["kafkasim", "import", tmp_path / name], capture_output=True, text=True, check=True)
     assert yaml.safe_load(done.stdout) == imported(text)[0] | {"name": "a"}
+
+
+@pytest.mark.parametrize(
+    ("text", "lingers", "warned"),
+    [
+        (START + PRODUCER.format("a-1", 7) + PRODUCER.format("b-1", 8), {"a": 7, "b": 8}, set()),
+        (START + PRODUCER.format("a-1", 7) + START + PRODUCER.format("b-1", 8), {"b": 8}, {6}),
+        (PRODUCER.format("a-1", 7) + START + PRODUCER.format("a-1", 8), {"a": 8}, {5}),
+        (START + PRODUCER.format("a-1", 7) + START, {"a": 7}, set()),
+        (START + PRODUCER.format("a-1", 7) + OTHER_START + PRODUCER.format("b-1", 8), {"a": 7, "b": 8}, set()),
+    ],
+)
+def test_an_application_has_the_producers_of_its_last_start(text, lingers, warned):
+    scenario, named = imported(text)
+    assert {name: producer["config"]["linger.ms"] for name, producer in scenario["producers"].items()} == lingers
+    assert named == warned
+
+
+@pytest.mark.parametrize(("value", "is_reported"), [("true", False), ("false", True)])
+def test_a_removed_setting_is_reported_unless_it_has_its_default(value, is_reported):
+    done = run_import(f"INFO ConsumerConfig values:\n\tgroup.id = g\n\tinternal.leave.group.on.close = {value}\n")
+    assert ("internal.leave.group.on.close" in done.stderr) == is_reported
+
+
+@pytest.mark.parametrize(
+    ("service", "image", "is_connect"),
+    [
+        ("connect", "confluentinc/cp-kafka-connect:7.6.0", True),
+        ("worker", "confluentinc/cp-kafka-connect-base", True),
+        ("kafka-connect", "shop-kafka-connect", True),
+        ("db", "kafka-connect-shop-db:2", False),
+        ("db", "registry.example:5000/kafka-connect_db", False),
+    ],
+)
+def test_the_project_in_an_image_name_does_not_identify_a_service(service, image, is_connect):
+    done = run_import(f"services:\n  kafka: {{image: apache/kafka}}\n  {service}: {{image: '{image}'}}\n")
+    assert f"service {service}" in done.stderr
+    assert ("Kafka Connect" in done.stderr) == is_connect
+
+
+@pytest.mark.parametrize("project", ["kafka-ui-shop", "kafka-connect-shop", "zookeeper-shop"])
+def test_a_broker_is_found_in_a_project_of_any_name(project):
+    variables = "{KAFKA_LISTENERS: 'PLAINTEXT://:9092', KAFKA_NUM_PARTITIONS: 7}"
+    scenario, _ = imported(f"services:\n  node:\n    image: {project}-node\n    environment: {variables}\n")
+    assert scenario["cluster"]["config"]["num.partitions"] == 7
+
+
+@pytest.mark.parametrize("name", ["up.sh", "install-kafka.sh"])
+def test_a_script_that_installs_the_chart_is_no_client(tmp_path, name):
+    (tmp_path / name).write_text(f"{HELM}\nkubectl apply -f - <<END\napiVersion: v1\nEND\n")
+    done = subprocess.run(["kafkasim", "import", name], cwd=tmp_path, capture_output=True, text=True, check=True)
+    assert f"  {name}:" not in done.stderr
+    assert f"manifests in {name}" in done.stderr
 
 
 def test_the_manifests_in_a_script_are_reported(tmp_path):

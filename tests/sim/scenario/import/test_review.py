@@ -65,6 +65,10 @@ def test_the_review_tests_each_row(tmp_path, name):
         (TWO_REPLICAS, {"topic", "rate", "consumer", "topics", "process"}),
         (TWO_REPLICAS + "mailer parcels 0 1 1 0 c-a /192.0.2.1 c", {"topic", "rate", "process"}),
         ("min.insync.replicas=2", {"brokers", "events", "topic", "rate", "consumer", "topics", "process"}),
+        (
+            "broker.id=2\noffsets.topic.replication.factor=1",
+            {"brokers", "events", "topic", "rate", "consumer", "topics", "process"},
+        ),
         (INPUTS["compacted"], {"brokers", "topic", "rate", "key", "consumer", "topics", "process"}),
         (SPRING, {"brokers", "orders", "rate", "billing", "topics", "process", "fail"}),
         (
