@@ -178,6 +178,7 @@ struct PlotOptions {
   std::vector<std::string> plots, metrics, variants, clients, sets;
   std::optional<std::uint64_t> seed;
   std::string from, to, size, title, layout;
+  bool focus = false;
 };
 int plot_command(const PlotOptions& options, const Terminal& terminal);
 /// The form of `plot` that writes one picture.
@@ -187,6 +188,7 @@ struct ReportOptions {
   std::string output;  // "" = report.html
   std::vector<std::string> variants, sets;
   std::optional<std::uint64_t> seed;
+  bool focus = false;
   bool live = false;      // with the engine, so that its scenario can be changed and run there
   bool remedies = false;  // with what would have saved each loss
   bool serve = false;     // serve the page instead of writing it; without a source, the playground

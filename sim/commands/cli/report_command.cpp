@@ -158,7 +158,8 @@ std::string report_html(const std::string& directory, const ReportOptions& optio
 }
 
 bool report_needs_run(const ReportOptions& options) {
-  return !fs::is_directory(options.source) || !options.variants.empty() || !options.sets.empty() || options.seed;
+  return !fs::is_directory(options.source) || !options.variants.empty() || !options.sets.empty() || options.seed ||
+         options.focus;
 }
 
 RunOptions report_run_options(const ReportOptions& options) {
@@ -167,6 +168,7 @@ RunOptions report_run_options(const ReportOptions& options) {
   run.variants = options.variants;
   run.sets = options.sets;
   run.seed = options.seed;
+  run.focus = options.focus;
   return run;
 }
 

@@ -293,9 +293,6 @@ class Runner {
 
   std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results) const {
     if (output_) return {};  // told once, when everything is in place
-    if (options_.focus)
-      return {{"kafkasim run " + shell_path(short_name(scenario.file)) + set_options(options_.sets) + variant_words() +
-               " --focus --out DIR; kafkasim plot DIR"}};
     if (std::any_of(results.begin(), results.end(), std::mem_fn(&Result::is_partial))) return {};
     if (options_.replay) return replay_suggestions(results);
     const bool holds = std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); });
@@ -303,8 +300,9 @@ class Runner {
     if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
     const std::string file = shell_path(short_name(scenario.file));
     const std::string again = options_.all ? "run --seeds 1..20" : "run --all";
-    if (const auto asked = what_to_ask(results))
+    if (const auto asked = what_to_ask(results); asked && !options_.focus)  // `why` would begin with a whole run
       return {with_alternatives("kafkasim why " + file + *asked + same, "plot, " + again)};
+    if (options_.focus) same += " --focus";
     return {with_alternatives("kafkasim plot " + file + same + variant_words() + " -o plot.png", again)};
   }
 

@@ -21,6 +21,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.section.latency", "Latency"},
     {"summary.section.other", "Other"},
     {"summary.section.expectations", "Expected"},
+    {"summary.row.estimate", "(estimate)"},
     {"summary.row.left-out", "time without load (--focus)"},
     {"summary.client.group-producers", "{name}'s producers"},
     {"summary.client.each", "each"},
@@ -38,6 +39,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.note.limited", "[{columns}: ][{clients}: ][{seeds}, ]{what}"},
     {"summary.note.instances", "counts and percentiles cover all instances; other times are the highest"},
     {"summary.note.coverage", "{what}; a full run has other figures"},
+    {"summary.note.estimate", "~ marks an estimate of --focus"},
 
     // Producers.
     {"summary.note.at-risk", "records at risk were acknowledged while no follower had them"},

@@ -1,6 +1,7 @@
 // The result document: the order of everything in it is fixed here.
 #include "sim/present/files/result_json.hpp"
 
+#include <iterator>
 #include <span>
 #include <utility>
 
@@ -112,6 +113,7 @@ void write_measurements(JsonWriter& json, const Result& result) {
                  {"in_summary", row.level == RowLevel::table}});
     typed_value(json.key("value"), row.value);
     json.field("unit", text_or_null(json_unit(row.dimension())));
+    if (row.is_estimate) json.field("estimate", true);
     json.end_object();
   });
   json.key("measurement_notes").list(rows, [&](const Measurement& row) {
@@ -127,10 +129,18 @@ void shown_values(JsonWriter& json, const Result& result) {
     typed_value(json.key("value"), shown.measured);
     json.fields(
         {{"unit", text_or_null(json_unit(shown.dimension))}, {"text", shown.value}, {"expression", shown.expression}});
+    if (shown.is_estimate) json.field("estimate", true);
     json.end_object();
   }
   json.end_object();
 }
+
+// The fields outside `measurements` that include the load that `--focus` has left out. A star stands for each client.
+constexpr const char* kEstimatedFields[] = {
+    "records.*.sent",       "records.*.acked",        "records.*.in_log",          "delivery.*.delivered",
+    "delivery.*.processed", "delivery.*.once",        "latency.produce",           "latency.end_to_end",
+    "latency.split",        "latency.first_delivery", "latency.time_to_processed", "after_start_up.*.*_ms",
+};
 
 void write_coverage(JsonWriter& json, const Coverage& coverage) {
   json.field("caveat", text_or_null(coverage.title() ? coverage.title().text() : ""));
@@ -142,6 +152,8 @@ void write_coverage(JsonWriter& json, const Coverage& coverage) {
     json.key("left_out").list(coverage.pauses, [&](const LoadPause& pause) {
       json.record({{"begin_s", in_seconds(pause.begin)}, {"end_s", in_seconds(pause.end)}});
     });
+  if (!coverage.pauses.empty())
+    json.field("estimates", std::vector<std::string>(std::begin(kEstimatedFields), std::end(kEstimatedFields)));
   if (!coverage.obstacle.reason.empty()) json.field("load_kept_because", coverage.obstacle.reason);
   json.key("not_judged").list(coverage.unjudged, [&](const ExpectationResult& one) {
     json.record({{"text", one.text}, {"value", one.value}});

@@ -39,7 +39,9 @@ std::string latency_file(const Scenario& scenario, const char* kind, const std::
 
 // The parts of produce latency: means add up to the whole.
 std::string split_csv(const View& view) {
-  std::string text = "producer,part,records,mean_ms,p50_ms,p99_ms,max_ms\n";
+  const bool is_estimate = view.omitted() != nullptr;
+  std::string text = "producer,part,records,mean_ms,p50_ms,p99_ms,max_ms";
+  text += (is_estimate ? std::string{","} + kLeftOutColumn : "") + "\n";
   for (const auto& [host, producer] : view.splits().producers())
     for (std::size_t i = 0; i < kLatencyParts; ++i) {
       const LatencyHistogram& part = producer.parts[i];
@@ -48,7 +50,7 @@ std::string split_csv(const View& view) {
               std::to_string(part.count());
       for (const Duration value : {part.mean(), part.percentile(50, 100), part.percentile(99, 100), part.max()})
         text += "," + millis_text(value);
-      text += "\n";
+      text += is_estimate ? ",1\n" : "\n";
     }
   return text;
 }
@@ -75,15 +77,18 @@ std::string pauses_csv(const View& view) {
 
 void write_latencies(const View& view, const std::filesystem::path& folder) {
   std::filesystem::create_directory(folder / "latency");
+  const auto text_of = [&view](const LatencyHistogram& latencies) {
+    return hgrm_text(latencies) + (view.omitted() != nullptr ? "#[Estimate of --focus]\n" : "");
+  };
   for (const auto& [host, producer] : view.history().producers())
     write_file(folder / latency_file(view.scenario(), "produce", view.history().host_name(host)),
-               hgrm_text(producer.latency));
+               text_of(producer.latency));
   for (const auto& [name, group] : view.history().groups()) {
-    write_file(folder / latency_file(view.scenario(), "end_to_end", name), hgrm_text(group.end_to_end));
+    write_file(folder / latency_file(view.scenario(), "end_to_end", name), text_of(group.end_to_end));
     write_file(folder / latency_file(view.scenario(), "first_delivery", name),
-               hgrm_text(group.first_delivery.histogram()));
+               text_of(group.first_delivery.histogram()));
     write_file(folder / latency_file(view.scenario(), "time_to_processed", name),
-               hgrm_text(group.time_to_processed.histogram()));
+               text_of(group.time_to_processed.histogram()));
   }
   write_file(folder / "latency" / "split.csv", split_csv(view));
   write_file(folder / "latency" / "pauses.csv", pauses_csv(view));

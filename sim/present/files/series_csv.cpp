@@ -1,5 +1,6 @@
 #include "sim/present/files/series_csv.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 #include <vector>
@@ -34,6 +35,12 @@ std::vector<SeriesSample> written_samples(const SeriesColumn& series, const std:
   return samples;
 }
 
+bool has_omitted_time(const SeriesTable& table, const std::vector<Instant>& times, std::size_t row) {
+  return std::any_of(table.omitted.begin(), table.omitted.end(), [&](const auto& period) {
+    return period.first < times[row] && (row == 0 || times[row - 1] < period.second);
+  });
+}
+
 }  // namespace
 
 std::map<std::string, std::string> series_csv(const SeriesTable& table) {
@@ -53,6 +60,11 @@ std::map<std::string, std::string> series_csv(const SeriesTable& table) {
         (rows[row] += ',') += sample_text(series, samples[row]);
         if (samples[row] != series.samples[row]) replaced += extreme_row(series, times[row], series.samples[row]);
       }
+    }
+    if (!table.omitted.empty()) {
+      (text += ',') += kLeftOutColumn;
+      for (std::size_t row = 0; row < rows.size(); ++row)
+        rows[row] += has_omitted_time(table, times, row) ? ",1" : ",0";
     }
     for (const std::string& row : rows) (text += '\n') += row;
     files[std::string{kSeriesKindNames[number]} + ".csv"] = text + "\n";

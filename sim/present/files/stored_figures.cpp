@@ -32,7 +32,8 @@ std::vector<FigureValue> stored_figures(const JsonValue& document) {
     const double amount = Csv{{""}, {{text}}}.number(0, 0) * (row->is_time() ? 1e9 : 1);
     if (is_open || (amount >= 0 && amount < (row->is_time() ? 4e18 : 1e15)))
       values.push_back({row->figure, role_named(role).value(), stored["client"].string(),
-                        is_open ? kNotRecovered : std::llround(amount), stored["in_summary"].text() == "true"});
+                        is_open ? kNotRecovered : std::llround(amount), stored["in_summary"].text() == "true", 0,
+                        stored["estimate"].text() == "true"});
   }
   return values;
 }

@@ -1,5 +1,7 @@
 #include "sim/present/page/page_figures.hpp"
 
+#include <algorithm>
+
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/stored_figures.hpp"
 #include "sim/present/page/page_file.hpp"
@@ -39,14 +41,17 @@ PageFigures::PageFigures(const std::vector<PageRun>& runs, std::size_t count) {
 }
 
 void PageFigures::write(JsonWriter& json, std::size_t run) const {
+  const bool has_estimates =
+      std::any_of(values_[run].begin(), values_[run].end(), [](const FigureValue& value) { return value.is_estimate; });
   json.key("figures").begin_array();
   for (const FigureLine& line : lines_) {
     const FigureRow& row = row_of(line.figure);
     const std::int64_t amount = line.amounts[run];
+    const char* const mark = has_estimates && row.is_estimated ? kEstimateMark : "";
     json.record({{"name", row.name},
                  {"label", line.label},
                  {"client", line.client},
-                 {"value", amount == FigureLine::kNotMeasured ? "" : amount_text(line.figure, amount)},
+                 {"value", amount == FigureLine::kNotMeasured ? "" : mark + amount_text(line.figure, amount)},
                  {"bad", row.kind == RowKind::problem && amount > 0},
                  {"harm", row.why && row.is_problem() && amount > 0 ? name(*row.why) : ""}});
   }

@@ -151,17 +151,20 @@ void write_real_groups(JsonWriter& json, const Result& result) {
 // A subset of `measurements` in result.json. A detail matters only if it is a harm, which compare_figures() reads.
 void write_page_measurements(JsonWriter& json, const Result& result) {
   json.key("measurements").begin_array();
-  for (const FigureValue& value : figure_values(result))
-    if (const FigureRow& row = row_of(value.figure);
-        row.presence != RowPresence::detail || value.in_summary || row.harm != Harm::none)
-      json.record(
-          {{"name", row.name},
-           {"role", name(value.role)},
-           {"client", value.client},
-           {"value", value.amount == kNotRecovered ? JsonScalar{kNotRecoveredText}
-                     : row.is_time()               ? JsonText{seconds_text(Duration{value.amount})}
-                                                   : JsonText{std::to_string(value.amount)}},
-           {"in_summary", value.in_summary}});
+  for (const FigureValue& value : figure_values(result)) {
+    const FigureRow& row = row_of(value.figure);
+    if (row.presence == RowPresence::detail && !value.in_summary && row.harm == Harm::none) continue;
+    json.begin_object(true);
+    json.fields({{"name", row.name},
+                 {"role", name(value.role)},
+                 {"client", value.client},
+                 {"value", value.amount == kNotRecovered ? JsonScalar{kNotRecoveredText}
+                           : row.is_time()               ? JsonText{seconds_text(Duration{value.amount})}
+                                                         : JsonText{std::to_string(value.amount)}},
+                 {"in_summary", value.in_summary}});
+    if (value.is_estimate) json.field("estimate", true);
+    json.end_object();
+  }
   json.end_array();
 }
 
@@ -177,6 +180,10 @@ void write_run(JsonWriter& json, const Result& result) {
   json.field("seed", std::to_string(result.seed));  // a JavaScript number cannot hold 64 bits
   json.field("fingerprint", std::string_view{result.fingerprint}.substr(0, 8));
   json.field("end", JsonText{seconds(result.simulated)});
+  if (result.has_estimates())
+    json.key("estimated_periods").list(result.coverage->pauses, [&](const LoadPause& pause) {
+      json.row({time_json(pause.begin), time_json(pause.end)});
+    });
   json.key("expectations").begin_array();
   for (const ExpectationResult& expectation : result.expectations)
     json.record({{"text", expectation.text},
@@ -187,7 +194,8 @@ void write_run(JsonWriter& json, const Result& result) {
       json.record({{"text", expectation.text}, {"holds", JsonText{"null"}}, {"value", expectation.value}});
   json.end_array();
   json.key("shown").begin_array();
-  for (const ShownValue& shown : result.shown) json.row({shown.label, shown_text(shown)});
+  for (const ShownValue& shown : result.shown)
+    json.row({shown.label, (shown.is_estimate ? kEstimateMark : "") + shown_text(shown)});
   json.end_array();
   write_page_measurements(json, result);
   if (!result.asked.empty()) write_asked(json, result);

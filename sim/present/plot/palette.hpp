@@ -23,6 +23,7 @@ struct Hue {
   static constexpr int latency = Palette::indigo, recovery = Palette::green, start_up = Palette::beige;
   static constexpr int reordered = Palette::magenta, neutral = Palette::blue, at_risk = Palette::khaki;
   static constexpr int pause = Palette::dark_blue, consumed = Palette::palest_grey, owner_busy = Palette::pale_blue;
+  static constexpr int left_out = Palette::palest_grey;
   // The states of a partition. Black text is legible on all of them.
   static constexpr int in_sync = Palette::light_green, under_replicated = Palette::yellow;
   static constexpr int below_min_isr = Palette::khaki, write_outage = in_producer;

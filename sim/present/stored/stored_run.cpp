@@ -5,6 +5,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/files/result_json.hpp"
+#include "sim/present/files/series_csv.hpp"
 #include "sim/present/stored/older/older_run.hpp"
 
 namespace kafkasim::sim {
@@ -71,7 +72,10 @@ std::string StoredRun::json_text(const std::string& file) const {
 
 Csv StoredRun::table(const std::string& file) const {
   const auto converted = tables_.find(file);
-  return converted != tables_.end() ? converted->second : parse_csv(json_text(file));
+  if (converted != tables_.end()) return converted->second;
+  Csv table = parse_csv(json_text(file));
+  if (!table.names.empty() && table.names.back() == kLeftOutColumn) table.names.pop_back();  // it is no series
+  return table;
 }
 
 }  // namespace kafkasim::sim

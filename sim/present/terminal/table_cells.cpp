@@ -26,11 +26,12 @@ std::string seed_range_text(std::string min, const std::string& max) {
 
 std::string text_of_cell(const TableCell& cell) {
   const Value& value = cell.value;
-  return !cell.own_text.empty()                ? cell.own_text
-         : value.is_none()                     ? "-"
-         : value.kind == Value::Kind::duration ? short_duration(Duration{value.number})
-         : value.kind == Value::Kind::integer  ? grouped(value.number)
-                                               : to_text(value);
+  const std::string text = !cell.own_text.empty()                ? cell.own_text
+                           : value.is_none()                     ? "-"
+                           : value.kind == Value::Kind::duration ? short_duration(Duration{value.number})
+                           : value.kind == Value::Kind::integer  ? grouped(value.number)
+                                                                 : to_text(value);
+  return (cell.is_estimate ? kEstimateMark : "") + text;
 }
 
 std::string plain_text_of_cell(const TableCell& cell) {

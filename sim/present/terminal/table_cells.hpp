@@ -13,6 +13,7 @@ namespace kafkasim::sim {
 struct TableCell {
   Value value{};
   std::string own_text{};  // if it is empty, the value is printed in the usual format
+  bool is_estimate = false;
 };
 
 /// "-" stands for a value that was not measured.

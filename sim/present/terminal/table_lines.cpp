@@ -130,6 +130,7 @@ class TableLines {
     if (is_new) clients.push_back({printable_line(client), std::vector<TableCell>(runs_)});
     ClientCells& cells = clients[place->second];
     cells.cells[run] = measurement.shown != nullptr ? shown_cell(*measurement.shown) : TableCell{measurement.value};
+    cells.cells[run].is_estimate = measurement.is_estimate;
     if (is_new && measurement.type->is_metric) cells.metric = figure_call(measurement.type->figure, measurement.client);
     if (measurement.shown != nullptr) cells.metric = measurement.shown->expression;
     cells.dimension = measurement.shown != nullptr ? measurement.shown->dimension : measurement.type->dimension();
@@ -276,11 +277,13 @@ class TableLines {
 
   // Adds the number of records that these clients got acknowledged to a line of lost records. All count if it is null.
   void add_acknowledged(TableLine& line, const std::vector<std::string>* names) const {
-    std::int64_t total = 0;
+    TableCell total{Value::integer(0)};
     for (const ClientCells& client : acknowledged_->clients)
       if (names == nullptr || std::find(names->begin(), names->end(), client.client) != names->end())
-        total += client.cells.front().value.number;
-    const std::string text = say("summary.row.of-total", {{"part", runs_ == 1 ? line.cells[0] : ""}, {"total", total}});
+        total.value.number += client.cells.front().value.number;
+    for (const TableCell& cell : acknowledged_->clients.front().cells) total.is_estimate |= cell.is_estimate;
+    const std::string text =
+        say("summary.row.of-total", {{"part", runs_ == 1 ? line.cells[0] : ""}, {"total", text_of_cell(total)}});
     if (runs_ == 1)
       line.cells.front() = text;
     else if (line.label.ends_with(')'))
@@ -304,8 +307,10 @@ class TableLines {
     for (const ClientCells& client : row.clients) {
       TableLine line{row.type->section, row.type->kind, row.label, {}, {}, client.client, client.metric};
       line.unit = plain_unit(client.dimension);
-      for (const TableCell& cell : columns_.reduce(row.type->kind, client.cells).cells)
+      for (const TableCell& cell : columns_.reduce(row.type->kind, client.cells).cells) {
         line.cells.push_back(plain_text_of_cell(cell));
+        if (cell.is_estimate) line.label = row.label + " " + say("summary.row.estimate");
+      }
       table_.lines.push_back(std::move(line));
     }
   }
@@ -345,7 +350,7 @@ class TableLines {
     for (const EqualClients& entry : entries) {
       TableLine& line = add_line(row, client_names(row, entry), entry.reduced);
       for (std::string& cell : line.cells)
-        if (is_approximate) cell.insert(0, "~");
+        if (is_approximate && !cell.starts_with(kEstimateMark)) cell.insert(0, kEstimateMark);
       if (row.type->figure == Figure::lost && acknowledged_ != nullptr && (entry.names.size() == 1 || is_zero(entry)))
         add_acknowledged(line, &entry.names);
     }
@@ -355,8 +360,10 @@ class TableLines {
     std::vector<TableCell> cells(runs_);
     const ClientCells* worst = &row.clients.front();
     for (const ClientCells& client : row.clients) {
-      for (std::size_t run = 0; run < runs_; ++run)
+      for (std::size_t run = 0; run < runs_; ++run) {
         combine_values(row.type->kind, client.cells[run].value, cells[run].value);
+        cells[run].is_estimate |= client.cells[run].is_estimate;
+      }
       if (client.cells.front().value.number > worst->cells.front().value.number) worst = &client;
     }
     const bool names_worst = runs_ == 1 && cells.front().value.number > 0;

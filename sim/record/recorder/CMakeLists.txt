@@ -8,7 +8,8 @@ kafkasim_module(recorder
     waits/wait_consumers.cpp waits/wait_coordinators.cpp waits/wait_groups.cpp waits/wait_producers.cpp
     waits/wait_reader.cpp waits/wait_requests.cpp waits/wait_restores.cpp waits/wait_sampler.cpp
     pictures/order_excerpt.cpp pictures/order_recorder.cpp
-  SOURCES flow/flow_marks.cpp flow/flow_outcomes.cpp flow/flow_rows.cpp flow/real_flows.cpp flow/real_groups.cpp
+  SOURCES flow/flow_estimates.cpp
+    flow/flow_marks.cpp flow/flow_outcomes.cpp flow/flow_rows.cpp flow/real_flows.cpp flow/real_groups.cpp
     pictures/owner_recorder.cpp pictures/pause_chart.cpp
     fault_rows.cpp impairment_links.cpp initial_notes.cpp labels.cpp partition_availability.cpp
     record_cleanup.cpp record_end_state.cpp record_real_latency.cpp series/series_columns.cpp

@@ -1,11 +1,34 @@
 #include "sim/record/result/coverage.hpp"
 
+#include <algorithm>
 #include <utility>
 
+#include "sim/run/expect/condition.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/simulation/simulation.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+// A value that lacks the omitted load would be false, so it is removed.
+void mark_focused_values(const Scenario& scenario, std::vector<ShownValue>& shown,
+                         std::vector<ExpectationResult>& unjudged) {
+  std::vector<Diagnostic> unused;
+  for (std::size_t i = 0; i < shown.size(); ++i) {
+    const FocusedValue kind = focused_value(compile_shown(scenario.show[i], scenario, unused));
+    shown[i].is_estimate = kind == FocusedValue::estimated && shown[i].measured.is_number();
+    if (kind != FocusedValue::unknown) continue;
+    shown[i].value = say("coverage.not-measured");
+    shown[i].measured = Value::none();
+  }
+  for (ExpectationResult& expectation : unjudged) {
+    const FocusedValue kind = focused_value(compile_condition(expectation.text, {}, scenario, unused, false));
+    if (kind == FocusedValue::estimated) expectation.value.insert(0, kEstimateMark);
+    if (kind == FocusedValue::unknown) expectation.value.clear();
+  }
+}
+
+}  // namespace
 
 Duration Coverage::paused() const {
   Duration total{};
@@ -43,6 +66,7 @@ void add_coverage(const Simulation& simulation, std::optional<EarlyStop> stop, R
                                      is_beyond_chance(scenario, expectation.text, expectation.measured)));
     (is_judged ? result.expectations : coverage.unjudged).push_back(std::move(expectation));
   }
+  if (!coverage.pauses.empty()) mark_focused_values(scenario, result.shown, coverage.unjudged);
   if (coverage.stop || !coverage.pauses.empty()) result.asked.clear();
   result.coverage = std::make_shared<const Coverage>(std::move(coverage));
 }

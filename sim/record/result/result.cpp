@@ -25,6 +25,7 @@
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/metrics/outcome_fingerprint.hpp"
 #include "sim/run/progress/group_view.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
@@ -223,6 +224,7 @@ class Filler {
         delivery.across_topics += what.first == WorkAct::after_other_topic ? incident.records : 0;
       delivery.is_scripted = spec.prototype.manual;
       add_ledger(verdict_.groups.at(spec.name).ledger, delivery);
+      delivery.set("once", delivery["once"] + omitted_records(view_, view_.group(spec.name)));
       for (const auto& [tp, meter] : history->gap_by_partition)
         delivery.waited = std::max(delivery.waited, meter.longest(view_.now()));
       if (spec.share()) result_.share_groups.emplace_back(spec.name, share_figures(view_, spec, delivery));
@@ -495,6 +497,8 @@ const PauseFigures* GroupFigures::longest_takeover(Instant from) const {
 bool Result::is_partial() const { return coverage && coverage->stop; }
 
 bool Result::has_unjudged() const { return coverage && !coverage->unjudged.empty(); }
+
+bool Result::has_estimates() const { return coverage && !coverage->pauses.empty(); }
 
 bool Result::holds() const {
   return !is_partial() &&

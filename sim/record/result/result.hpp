@@ -74,6 +74,7 @@ struct ShownValue {
   Value measured{};  // the same, typed
   Dimension dimension = Dimension::any;
   std::string expression{};
+  bool is_estimate = false;  // of a focused run
 };
 
 /// An answer to a question of the scenario: does this run bear it out?
@@ -365,6 +366,8 @@ struct Result {
   bool is_partial() const;
   /// Whether a stop or `--focus` has left an expectation without a verdict. Such a run has not passed.
   bool has_unjudged() const;
+  /// Whether `--focus` has left load out, so that the totals and percentiles are estimates.
+  bool has_estimates() const;
   /// It is false for a partial result.
   bool holds() const;
 };

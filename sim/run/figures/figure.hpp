@@ -144,6 +144,8 @@ struct FigureRow {
   bool is_metric = true;
   /// Follows the count in a cell of `review`, as in "20 lost". `review` judges only the harms to records that have one.
   std::string_view word{};
+  /// It covers the records of a healthy cluster too, so a run with `--focus` has an estimate of it.
+  bool is_estimated = false;
 
   constexpr bool has_role(ClientRole role) const { return (roles & role_bit(role)) != 0; }
   constexpr bool is_time() const { return kind == RowKind::time || kind == RowKind::part; }
@@ -156,6 +158,9 @@ struct FigureRow {
 /// The amount of Figure::recovery if the traffic ended first. It is higher than any time.
 inline constexpr std::int64_t kNotRecovered = kNotRecoveredTime.count();
 
+/// It stands before an estimate in each text.
+inline constexpr const char* kEstimateMark = "~";
+
 /// The value of a figure for one client, with all its instances.
 struct FigureValue {
   Figure figure = Figure::none;
@@ -164,6 +169,7 @@ struct FigureValue {
   std::int64_t amount = 0;        // a count, nanoseconds, or a whole percentage
   bool in_summary = true;         // otherwise it is a detail, or it only repeats another figure
   std::size_t client_number = 0;  // it rises in the order of the scenario
+  bool is_estimate = false;       // of a focused run
 };
 
 std::span<const FigureRow> figure_rows();

@@ -12,7 +12,7 @@ KAFKASIM_FIGURE(shown, scenario, shown, kRun, "show",
 // Durability
 KAFKASIM_FIGURE(acked, durability, count, kWriters, "records acknowledged",
   "The records for which the producer got an acknowledgement.",
-  .presence = fixed, .source = {"acked"})
+  .presence = fixed, .source = {"acked"}, .is_estimated = true)
 KAFKASIM_FIGURE(lost, durability, problem, kWriters, "acknowledged, then lost",
   "The acknowledged records that the log lacks at the end.",
   .presence = fixed, .source = {"lost"}, .harm = records_missing, .why = Kind::lost,
@@ -51,13 +51,13 @@ KAFKASIM_FIGURE(diverged, durability, problem, kRun, "offsets where replicas dif
   .source = {"diverged"}, .harm = wrong_data, .why = Kind::diverged, .problem = Listing::none)
 KAFKASIM_FIGURE(delivered, durability, count, kGroups | kReceivers, "records delivered",
   "The records that poll() returned to the group, with redeliveries.",
-  .presence = if_notable, .source = {"delivered"})
+  .presence = if_notable, .source = {"delivered"}, .is_estimated = true)
 KAFKASIM_FIGURE(fetched, durability, count, kRealGroup, "records fetched",
   "The records that the fetch responses to a real group contained.",
   .presence = fixed, .source = {"fetched"})
 KAFKASIM_FIGURE(processed, durability, count, kReaders, "records processed",
   "The records that the application finished, with repetitions.",
-  .presence = if_notable, .source = {"processed"})
+  .presence = if_notable, .source = {"processed"}, .is_estimated = true)
 KAFKASIM_FIGURE(skipped, durability, problem, kGroups | kRealGroup, "skipped, never delivered",
   "The records that the group's position passed, and that the group never received.",
   .source = {"skipped"}, .harm = records_missing, .why = Kind::skipped,
@@ -109,7 +109,7 @@ KAFKASIM_FIGURE(missing, durability, problem, kPipeline, "inputs with missing ou
   .word = "without output")
 KAFKASIM_FIGURE(processed_once, durability, count, kGroups, "processed exactly once",
   "The records that the group processed exactly once.",
-  .presence = detail, .name = "once")
+  .presence = detail, .name = "once", .is_estimated = true)
 KAFKASIM_FIGURE(not_meant, durability, count, kGroups, "not meant for the group",
   "The unprocessed records that the group need not receive, such as aborted ones and those of other topics.",
   .presence = detail)
@@ -365,46 +365,46 @@ KAFKASIM_FIGURE(step_recovery, lag, time, kRecovering, "recovery time, longest s
 // Latency
 KAFKASIM_FIGURE(median_latency_before_fault, latency, time, kProducers, "send to ack, median before the fault",
   "The median of the produce latency of the records that were acknowledged before the timeline's first fault.",
-  .presence = fixed, .why = Kind::latency)
+  .presence = fixed, .why = Kind::latency, .is_estimated = true)
 KAFKASIM_FIGURE(median_latency, latency, time, kProducers, "send to ack, median",
   "The median of the produce latency, from send() to the acknowledgement.",
-  .presence = fixed, .harm = wait, .why = Kind::latency, .related = "latency")
+  .presence = fixed, .harm = wait, .why = Kind::latency, .related = "latency", .is_estimated = true)
 KAFKASIM_FIGURE(p99_latency, latency, time, kProducers, "send to ack, p99",
   "The 99th percentile of the produce latency, from send() to the acknowledgement.",
-  .presence = if_notable, .harm = wait, .why = Kind::latency, .problem = Listing::none)
+  .presence = if_notable, .harm = wait, .why = Kind::latency, .problem = Listing::none, .is_estimated = true)
 KAFKASIM_FIGURE(max_latency, latency, time, kProducers, "send to ack, max",
   "The maximum of the produce latency, from send() to the acknowledgement.",
   .presence = if_notable, .harm = wait, .why = Kind::outage)
 KAFKASIM_FIGURE(mean_latency, latency, time, kProducers, "send to ack, mean",
   "The mean of the produce latency, from send() to the acknowledgement.",
-  .presence = detail, .why = Kind::latency)
+  .presence = detail, .why = Kind::latency, .is_estimated = true)
 KAFKASIM_FIGURE(latency_client_queue, latency, part, kProducers, "batching and buffering",
   "The part of `mean_latency` before the first attempt to send a record.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(latency_retries, latency, part, kProducers, "retries and backoff",
   "The part of `mean_latency` from the first attempt to the last.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(latency_network, latency, part, kProducers, "network",
   "The part of `mean_latency` that the request and the response spend in the network.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(latency_broker_queue, latency, part, kProducers, "broker request queue",
   "The part of `mean_latency` before an I/O thread takes the request.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(latency_append, latency, part, kProducers, "log append",
   "The part of `mean_latency` in which the leader appends the batch.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(latency_replication, latency, part, kProducers, "replication",
   "The part of `mean_latency` in which the leader waits for its followers.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(latency_purgatory, latency, part, kProducers, "other partitions of the request",
   "The part of `mean_latency` in which the response waits for other partitions.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(latency_compression, latency, part, kProducers, "compression in the producer",
   "The part of `mean_latency` in which the producer compresses the batches.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(latency_throttled, latency, part, kProducers, "throttled by a quota",
   "The part of `mean_latency` in which a quota throttles the connection.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(median_request_latency, latency, time, kApplication, "first request to ack, median",
   "The median of the time from a real application's first request with a record to its acknowledgement.",
   .why = Kind::latency)
@@ -416,29 +416,29 @@ KAFKASIM_FIGURE(max_request_latency, latency, time, kApplication, "first request
   .why = Kind::latency)
 KAFKASIM_FIGURE(median_end_to_end, latency, time, kGroups, "send to delivery, median",
   "The median of the end-to-end latency after the start-up, from send() until poll() first returns the record.",
-  .presence = fixed, .harm = wait, .why = Kind::latency, .related = "first_delivery end_to_end")
+  .presence = fixed, .harm = wait, .why = Kind::latency, .related = "first_delivery end_to_end", .is_estimated = true)
 KAFKASIM_FIGURE(p99_end_to_end, latency, time, kGroups, "send to delivery, p99",
   "The 99th percentile of the end-to-end latency after the start-up, from send() until poll() first returns the "
   "record.",
-  .presence = fixed, .harm = wait, .why = Kind::latency, .problem = Listing::none)
+  .presence = fixed, .harm = wait, .why = Kind::latency, .problem = Listing::none, .is_estimated = true)
 KAFKASIM_FIGURE(max_end_to_end, latency, time, kGroups | kRealGroup, "send to delivery, max",
   "The maximum of the end-to-end latency after the start-up, from send() until poll() first returns the record.",
   .presence = fixed, .harm = wait, .why = Kind::outage)
 KAFKASIM_FIGURE(median_time_to_processed, latency, time, kGroups, "send to processed, median",
   "The median of the time from send() until the group first finishes the record, after the start-up.",
-  .presence = if_notable, .why = Kind::latency)
+  .presence = if_notable, .why = Kind::latency, .is_estimated = true)
 KAFKASIM_FIGURE(p99_time_to_processed, latency, time, kGroups, "send to processed, p99",
   "The 99th percentile of the time from send() until the group first finishes the record, after the start-up.",
-  .presence = detail, .why = Kind::latency)
+  .presence = detail, .why = Kind::latency, .is_estimated = true)
 KAFKASIM_FIGURE(max_time_to_processed, latency, time, kGroups, "send to processed, max",
   "The maximum of the time from send() until the group first finishes the record, after the start-up.",
   .presence = if_notable, .harm = wait, .why = Kind::latency, .related = "time_to_processed")
 KAFKASIM_FIGURE(median_all_deliveries, latency, time, kGroups, "send to any delivery, median",
   "The median of the end-to-end latency after the start-up, with redeliveries and duplicates.",
-  .presence = detail, .why = Kind::latency)
+  .presence = detail, .why = Kind::latency, .is_estimated = true)
 KAFKASIM_FIGURE(p99_all_deliveries, latency, time, kGroups, "send to any delivery, p99",
   "The 99th percentile of the end-to-end latency after the start-up, with redeliveries and duplicates.",
-  .presence = detail, .why = Kind::latency)
+  .presence = detail, .why = Kind::latency, .is_estimated = true)
 KAFKASIM_FIGURE(max_all_deliveries, latency, time, kGroups, "send to any delivery, max",
   "The maximum of the end-to-end latency after the start-up, with redeliveries and duplicates.",
   .presence = detail, .why = Kind::latency)
@@ -447,10 +447,10 @@ KAFKASIM_FIGURE(max_in_start_up, latency, time, kGroups, "send to delivery, max 
   .presence = detail, .why = Kind::latency)
 KAFKASIM_FIGURE(median_end_to_end_with_start_up, latency, time, kGroups, "send to delivery, median, with start-up",
   "The median of the end-to-end latency of the whole run.",
-  .presence = detail, .why = Kind::latency)
+  .presence = detail, .why = Kind::latency, .is_estimated = true)
 KAFKASIM_FIGURE(p99_end_to_end_with_start_up, latency, time, kGroups, "send to delivery, p99, with start-up",
   "The 99th percentile of the end-to-end latency of the whole run.",
-  .presence = detail, .why = Kind::latency)
+  .presence = detail, .why = Kind::latency, .is_estimated = true)
 KAFKASIM_FIGURE(max_end_to_end_with_start_up, latency, time, kGroups, "send to delivery, max, with start-up",
   "The maximum of the end-to-end latency of the whole run.",
   .presence = detail, .why = Kind::latency)

@@ -61,6 +61,34 @@ void LatencyHistogram::merge(const LatencyHistogram& other) {
   note(other.count_, other.min_, other.max_, other.sum_);
 }
 
+// The running total is rounded, so the counts add up, and the highest value of the sample always has a copy.
+[[gnu::cold]] void LatencyHistogram::add_copies(const LatencyHistogram& sample, std::int64_t count) {
+  if (count == 0) return;
+  INVARIANT(count > 0 && sample.count_ > 0, "there is something to copy");
+  std::int64_t seen = 0, added = 0;
+  sample.counts_.each([&](std::size_t bucket, std::int64_t own) {
+    seen += own;
+    const std::int64_t copies = multiply_divide(seen, count, sample.count_) - added;
+    if (copies > 0) counts_.add(bucket / PagedCounts::kPage, bucket % PagedCounts::kPage, copies);
+    added += copies;
+    return true;
+  });
+  note(count, sample.min_, sample.max_, sample.sum_ * static_cast<Wide>(count) / static_cast<Wide>(sample.count_));
+}
+
+[[gnu::cold]] LatencyHistogram LatencyHistogram::since(const LatencyHistogram& earlier) const {
+  LatencyHistogram added;
+  const auto before = earlier.buckets();
+  auto known = before.begin();
+  for (auto [top, count] : buckets()) {
+    if (known != before.end() && known->first == top) count -= (known++)->second;
+    if (count > 0) added.add(std::min(top, max()), count);
+  }
+  INVARIANT(added.count_ == count_ - earlier.count_, "a histogram only grows");
+  added.sum_ = sum_ - earlier.sum_;
+  return added;
+}
+
 Duration LatencyHistogram::mean() const {
   return count_ == 0 ? Duration{} : Duration{static_cast<std::int64_t>(sum_ / static_cast<Wide>(count_))};
 }

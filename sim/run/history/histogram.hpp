@@ -53,6 +53,10 @@ class LatencyHistogram {
   void add_run(Duration first, Duration spacing, std::int64_t count);
   /// Adds all values of another histogram.
   void merge(const LatencyHistogram& other);
+  /// Adds `count` values with the distribution of `sample`, which is not empty unless `count` is 0.
+  void add_copies(const LatencyHistogram& sample, std::int64_t count);
+  /// The values that were added since it was equal to `earlier`. Their extremes have the precision of a bucket.
+  LatencyHistogram since(const LatencyHistogram& earlier) const;
 
   std::int64_t count() const { return count_; }
   Duration min() const { return count_ == 0 ? Duration{} : Duration{min_}; }

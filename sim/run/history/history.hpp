@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <functional>
@@ -451,6 +452,12 @@ class History {
   /// Empty unless the scenario uses compression.
   const IdMap<HostIndex, CompressionWork>& compression() const { return compression_; }
   CompressionWork& compression_of(HostIndex host) { return compression_[host]; }
+  /// For the estimate of `--focus`. Those of a group are in the order of ClientLoad::Latency.
+  LatencyHistogram& produce_latency(HostIndex producer) { return producers_.at(producer).latency; }
+  std::array<LatencyHistogram*, 3> group_latencies(GroupId id) {
+    GroupHistory& group = groups_.nth(group_places_[static_cast<std::size_t>(id.value())])->second;
+    return {&group.end_to_end, &group.first_delivery.histogram(), &group.time_to_processed.histogram()};
+  }
   /// This batch is in a log of a deleted topic. Its records count as removed, and not as lost.
   void batch_deleted(TopicPartition tp, const Batch& batch);
   /// Whether poll() returned these records from a topic that has been deleted.

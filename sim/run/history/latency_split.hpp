@@ -73,6 +73,8 @@ class LatencySplits {
   void throttled(HostIndex producer, BrokerId broker, Instant from, Instant until);
 
   const DenseMap<HostIndex, Producer>& producers() const { return producers_; }
+  /// For the estimate of `--focus`.
+  LatencyHistogram& part_of(HostIndex producer, std::size_t part) { return producers_.at(producer).parts.at(part); }
 
   friend bool operator==(const LatencySplits&, const LatencySplits&) = default;
   FIELDS(producers_, ways_, requests_, appended_, throttles_)

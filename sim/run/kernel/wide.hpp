@@ -18,6 +18,12 @@ constexpr std::uint64_t multiply_fold(std::uint64_t a, std::uint64_t b) {
   return static_cast<std::uint64_t>(product) ^ static_cast<std::uint64_t>(product >> 64);
 }
 
+/// `value * numerator / denominator`, rounded down, without an overflow of the product. None of them is negative.
+constexpr std::int64_t multiply_divide(std::int64_t value, std::int64_t numerator, std::int64_t denominator) {
+  return static_cast<std::int64_t>(static_cast<Wide>(value) * static_cast<Wide>(numerator) /
+                                   static_cast<Wide>(denominator));
+}
+
 /// The finaliser of splitmix64 (Steele, Lea, Flood 2014): a bijection that spreads every input bit.
 constexpr std::uint64_t mix(std::uint64_t word) {
   word = (word ^ (word >> 30)) * 0xbf58476d1ce4e5b9ULL;

@@ -57,6 +57,10 @@ std::vector<std::string> all_names() {
   return names;
 }
 
+std::optional<TopicId> topic_of(const Asked& asked) {
+  return asked.subject.topic.empty() ? std::nullopt : std::optional{asked.view.topic(asked.subject.topic)};
+}
+
 std::vector<TopicPartition> partitions_of(const Asked& asked) {
   const View& view = asked.view;
   const Subject& subject = asked.subject;

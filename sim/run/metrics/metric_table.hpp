@@ -141,6 +141,8 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
 
 /// Partitions the subject means: one, a topic's, or (nothing named) all but internal ones.
 std::vector<TopicPartition> partitions_of(const Asked& asked);
+/// The topic that the subject names, if any.
+std::optional<TopicId> topic_of(const Asked& asked);
 /// The metrics of lag, for every kind of group.
 Value lag_of(const Asked& asked, LagKind kind);
 template <LagKind kind>

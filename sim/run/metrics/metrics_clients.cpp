@@ -10,6 +10,7 @@
 #include "sim/run/history/latency_split.hpp"
 #include "sim/run/history/single_copies.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
@@ -245,7 +246,7 @@ Value producer_throughput(const Asked& asked) {
   Instant from = kNever, to = kStart;
   for (const HostIndex host : producers_of(asked)) {
     const ProducerHistory& history = *asked.view.history().producer(host);
-    acked += history.counts.acked;
+    acked += history.counts.acked + omitted_records(asked.view, host);
     from = std::min(from, history.first_sent);
     to = std::max(to, history.last_acked);
   }

@@ -10,6 +10,7 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/progress/group_view.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/workload/record_keys.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -44,9 +45,15 @@ Value offset(Offset at) { return at.known() ? Value::integer(at.value()) : Value
 
 // --- deliveries ----------------------------------------------------------------------------------------------------
 
+// The estimate of `--focus` has no single partitions.
+std::int64_t omitted_deliveries(const Asked& asked) {
+  if (asked.view.omitted() == nullptr || asked.subject.partition >= 0) return 0;
+  return omitted_records(asked.view, asked.view.group(asked.subject.group), topic_of(asked));
+}
+
 Value delivered(const Asked& asked) {
-  if (!asked.subject.by_partition) return Value::integer(history(asked).delivered);
-  std::int64_t total = 0;
+  std::int64_t total = omitted_deliveries(asked);
+  if (!asked.subject.by_partition) return Value::integer(total + history(asked).delivered);
   for (const TopicPartition tp : partitions_of(asked))
     if (const auto at = history(asked).partitions.find(tp); at != history(asked).partitions.end())
       total += at->second.delivered;
@@ -59,7 +66,7 @@ void each_member(const Asked& asked, Visit&& visit) {
     visit(asked.view.host(driver.host), driver);
 }
 Value processed(const Asked& asked) {
-  std::int64_t total = 0;
+  std::int64_t total = omitted_deliveries(asked);
   const auto add = [&](std::int64_t counted, std::optional<TopicPartition> tp) {
     total += counted;
     each_member(asked, [&](const Host& host, const ConsumerDriver& driver) {

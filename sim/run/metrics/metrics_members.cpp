@@ -9,6 +9,7 @@
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/progress/log_records.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
@@ -174,7 +175,8 @@ Value member_gap(const Asked& asked) { return member_gap_within(asked, kStart, a
 
 Value group_throughput(const Asked& asked) {
   const GroupHistory& group = of_group(asked);
-  return per_second(group.delivered, group.reads_since, group.last_delivery);
+  const std::int64_t omitted = omitted_records(asked.view, asked.view.group(asked.subject.group));
+  return per_second(group.delivered + omitted, group.reads_since, group.last_delivery);
 }
 
 Value group_throughput_within(const Asked& asked, Instant from, Instant to) {

@@ -4,6 +4,7 @@
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
@@ -67,7 +68,21 @@ void sends(const Asked& asked, Instant from, Instant to, std::vector<Instant>& o
   });
 }
 
-Value sent(const Asked& asked) { return Value::integer(record_count<&RecordCounts::sent>(asked).number + due(asked)); }
+// The estimate of `--focus` has no single partitions.
+std::int64_t omitted(const Asked& asked) {
+  if (asked.view.omitted() == nullptr || asked.subject.partition >= 0) return 0;
+  std::int64_t total = 0;
+  for (const HostIndex host : producers_of(asked)) total += omitted_records(asked.view, host, topic_of(asked));
+  return total;
+}
+
+Value sent(const Asked& asked) {
+  return Value::integer(record_count<&RecordCounts::sent>(asked).number + due(asked) + omitted(asked));
+}
+
+Value acked(const Asked& asked) {
+  return Value::integer(record_count<&RecordCounts::acked>(asked).number + omitted(asked));
+}
 
 // Records in the buffers of producers that wait for these partitions. Of a whole producer they count as sent.
 std::int64_t buffered(const Asked& asked) {
@@ -143,7 +158,7 @@ std::int64_t preloaded(const Asked& asked) {
 
 Value in_log(const Asked& asked) {
   if (asked.verdict == nullptr) return Value::none();
-  return Value::integer(checked_records<&RecordVerdict::in_log>(asked).number + preloaded(asked));
+  return Value::integer(checked_records<&RecordVerdict::in_log>(asked).number + preloaded(asked) + omitted(asked));
 }
 
 void in_log_dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
@@ -192,8 +207,7 @@ constexpr Name kRecordsNames[] = {
      "send() rejects it.",
      sent, nullptr, Past::none, nullptr, sends},
     {"acked", kWhose, Measure::counter, Dimension::count, domain::producers,
-     "The number of records that the producer reported to the application as acknowledged.",
-     record_count<&RecordCounts::acked>},
+     "The number of records that the producer reported to the application as acknowledged.", acked},
     {"failed", kWhose, Measure::counter, Dimension::count, domain::producers,
      "The number of records that the producer reported to the application as failed, including records that send() "
      "rejected.",

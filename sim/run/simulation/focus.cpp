@@ -1,12 +1,14 @@
 #include "sim/run/simulation/focus.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "core/zookeeper/channels.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/kernel/wide.hpp"
 #include "sim/run/progress/progress.hpp"
+#include "sim/run/simulation/load_estimate.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/world/view.hpp"
@@ -17,6 +19,7 @@ namespace {
 
 constexpr Duration kFocusSampleTime = 1s, kShortestLoadPause = 20s;
 constexpr int kFocusWindowSamples = 5;
+constexpr std::size_t kEdgesOfFourWindows = 5;
 
 // It grows with everything that a healthy cluster does not do.
 std::int64_t count_changes(const World& world) {
@@ -133,6 +136,9 @@ bool Focus::is_calm(const World& world) {
                         std::all_of(last.smallest.begin(), last.smallest.end(),
                                     [&](std::int64_t backlog) { return backlog <= per_second; });
   if (!is_quiet) changed_at_ = world.now();
+  if (!is_quiet) edges_.clear();
+  if (edges_.size() == kEdgesOfFourWindows) edges_.erase(edges_.begin());
+  edges_.push_back(std::make_shared<const ClusterLoad>(load_so_far(world)));
   const std::vector<std::int64_t> earlier =
       std::exchange(earlier_smallest_, is_quiet ? last.smallest : decltype(ends){});
   return is_quiet && !earlier.empty() &&
@@ -140,8 +146,17 @@ bool Focus::is_calm(const World& world) {
                     [&](std::int64_t before, std::int64_t after) { return after <= before + per_second / 50 + 10; });
 }
 
+// The first calm window can begin with a backlog, whose waits must not be copied. After two windows it has drained, and
+// waits that still differ are chance.
+bool Focus::has_steady_waits() const {
+  const auto last = edges_.rbegin();
+  return edges_.size() == kEdgesOfFourWindows ||
+         !has_longer_waits(load_between(*last[2], *last[1]), load_between(*last[1], *last[0]));
+}
+
 Instant Focus::follow(World& world) {
   const Instant now = world.now();
+  end_omitted_period(world);
   if (world.phase != Phase::traffic) return kNever;
   if (!is_calm(world)) return now + kFocusSampleTime;
   const Instant next = next_point_of_interest(world);
@@ -154,7 +169,11 @@ Instant Focus::follow(World& world) {
     until = within == allowed.end() ? now : std::min(until, within->end + kFocusSampleTime);
   }
   const Duration gap = (until - now) / 1s * 1s;
-  if (gap < kShortestLoadPause) return now + kFocusSampleTime;
+  if (gap < kShortestLoadPause || !has_steady_waits()) return now + kFocusSampleTime;
+  std::optional<OmittedPeriod> period =
+      estimate_period(world, load_between(*edges_.rbegin()[2], *edges_.back()), now + gap);
+  if (!period) return now + kFocusSampleTime;
+  begin_omitted_period(world, std::move(*period));
   for (ProducerDriver& driver : world.producers) {
     if (world.hosts[driver.host].state != ProcessState::running || world.hosts[driver.host].frozen) continue;
     settle_sends(world, driver);

@@ -1,15 +1,18 @@
 // `run --focus`: the producers send nothing while the cluster is healthy and no fault is near.
 //
 // Only the load is left out. The clock, the timers and the heartbeats go on, so each event keeps its time.
+// load_estimate.hpp estimates the records that are left out.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 
+struct ClusterLoad;
 struct World;
 
 class Focus {
@@ -29,9 +32,12 @@ class Focus {
   };
 
   bool is_calm(const World& world);
+  bool has_steady_waits() const;
 
   Window window_;
   std::vector<std::int64_t> earlier_smallest_;  // of the last window; empty unless that was calm
+  // The load so far, at the edges of the last calm windows in a row. The last two windows are the sample for a pause.
+  std::vector<std::shared_ptr<const ClusterLoad>> edges_;
   std::vector<LoadPause> pauses_;
   Instant changed_at_ = kStart;  // the end of the last window that was not calm
 };

@@ -264,7 +264,45 @@ bool is_line_beyond_chance(const Scenario& scenario, const ExpectLine& written, 
   return is_far(test.right) && (test.op != Operator::between || is_far(test.upper));
 }
 
+// These do not add up over the healthy time. Those that are peaks or shares come from the simulated part of it.
+constexpr std::string_view kMetricsOfStates =
+    " at_risk alive believes state generation assignment owner owners paused_partition_seconds pause_part dead"
+    " unnoticed leader_epoch elr fenced leads controller out_of_key_order processed_out_of_order before_start"
+    " compression_ratio ";
+constexpr std::string_view kMetricsOfLag = " lag committed_lag stable_lag position_lag committed_time_lag ";
+constexpr std::string_view kEstimatedMetrics =
+    " sent acked in_log delivered processed throughput latency end_to_end first_delivery time_to_processed ";
+
+// The estimate has whole clients and topics, and no times of single records.
+FocusedValue focused_metric(const Term& term, bool over_time) {
+  const Subject& subject = term.name.subject;
+  const Figure figure = term.name.name->figure;
+  if (figure != Figure::none) return row_of(figure).is_estimated ? FocusedValue::estimated : FocusedValue::measured;
+  if (is_listed_in(kEstimatedMetrics, term))
+    return over_time || subject.partition >= 0 || !subject.member.empty() ? FocusedValue::unknown
+                                                                          : FocusedValue::estimated;
+  for (const std::string_view list :
+       {kMetricsOfFaults, kMetricsAtTheEnd, kMetricsOfReplicas, kLongestWaits, kMetricsOfStates, kMetricsOfLag})
+    if (is_listed_in(list, term)) return FocusedValue::measured;
+  return FocusedValue::unknown;
+}
+
 }  // namespace
+
+FocusedValue focused_value(const Condition& line) {
+  if (!line.line()) return FocusedValue::unknown;  // such as the alternatives of an `any`
+  const CompiledLine& compiled = *line.line();
+  // Of a lag, the run has the value at the end and the peak. A fixed time can lie where it has no load.
+  const bool has_time = compiled.scope.kind == TimeScope::Kind::at_instant || compiled.entry.time || compiled.to.time;
+  const Term& left = compiled.test.left;
+  const bool is_no_peak = left.kind == Expression::Kind::function && left.function != "max";
+  FocusedValue kind = FocusedValue::measured;
+  each_name(left, compiled.scope.kind != TimeScope::Kind::plain, [&](const Term& term, bool over_time) {
+    const bool lacks_load = is_listed_in(kMetricsOfLag, term) && (has_time || is_no_peak);
+    kind = std::max(kind, lacks_load ? FocusedValue::unknown : focused_metric(term, over_time));
+  });
+  return kind;
+}
 
 std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& group) {
   constexpr Wide kScale = 1'000'000'000, kHighest = 1'000'000'000;  // a rate is per 1,000 s, and a time is in ns

@@ -9,6 +9,8 @@
 
 namespace kafkasim::sim {
 
+class Condition;
+
 /// The first part of the scenario for which it is not known that the healthy time has no effect.
 FocusObstacle focus_obstacle(const Scenario& scenario);
 /// Whether the omitted load has no part in the expectation with this text, which `holds` or fails in a focused run.
@@ -16,6 +18,10 @@ bool is_judged_by_focus(const Scenario& scenario, const std::string& expectation
 /// Whether the verdict is also safe from chance. A focused run resembles a whole run with another seed, so its value
 /// `measured` must be far from the expectation's bounds, and a count of 0 must follow from the settings.
 bool is_beyond_chance(const Scenario& scenario, const std::string& expectation, const Value& measured);
+/// What a run that has left load out knows of a value. A later kind is less.
+enum class FocusedValue : std::uint8_t { measured, estimated, unknown };
+/// The kind of the left side of a line of `show` or `expect`.
+FocusedValue focused_value(const Condition& line);
 /// The thousandths of its time that the busiest member needs for the steady rates. Above 1,000, it falls behind.
 std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& group);
 

@@ -19,6 +19,7 @@
 #include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/simulation/history_gc.hpp"
 #include "sim/run/simulation/idle_skip.hpp"
+#include "sim/run/simulation/load_estimate.hpp"
 #include "sim/run/simulation/recovery_meter.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/timeline/entry_effects.hpp"
@@ -285,6 +286,7 @@ void Simulation::dispatch(const Event& event) {
 void Simulation::end_step(std::uint16_t step) {
   if (step == kDurationOver) {
     if (world_.phase != Phase::traffic) return;
+    end_omitted_period(world_);
     apply_at_the_end(world_);
     recovery_->finish(world_);
     record_traffic_end(world_);

@@ -36,6 +36,7 @@ const Alerts* View::alerts() const { return world_->alerts.get(); }
 const RegistryState* View::registry() const { return world_->registry.get(); }
 const SlowRecords& View::slow_records() const { return world_->slow_records; }
 const StateStores* View::state_stores() const { return world_->state_stores.get(); }
+const OmittedLoad* View::omitted() const { return world_->omitted.get(); }
 const MirrorState* View::mirror() const { return world_->mirror.get(); }
 const QueueSystems& View::queues() const { return world_->queues; }
 Domains View::touched() const { return world_->touched; }

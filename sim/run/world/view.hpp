@@ -32,6 +32,7 @@ class TransactionCoordinator;
 
 namespace kafkasim::sim {
 
+struct OmittedLoad;
 struct World;
 struct SecurityState;
 struct GroupSpec;
@@ -96,6 +97,8 @@ class View {
   /// Null if no pipeline has a state store.
   const StateStores* state_stores() const;
   const QueueSystems& queues() const;
+  /// Null unless `--focus` has left load out.
+  const OmittedLoad* omitted() const;
   /// Null without a mirror.
   const MirrorState* mirror() const;
   /// Null without real applications.

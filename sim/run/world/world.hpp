@@ -80,6 +80,7 @@ class EventObserver;
 struct SecurityState;
 class ShareHistory;
 struct MirrorState;
+struct OmittedLoad;
 class OutsideClients;
 struct OutsideHistory;
 struct QuotaState;
@@ -115,6 +116,7 @@ struct World {
   std::shared_ptr<OutsideClients> outside;  // likewise; a world that has it must not be copied
   Invariants invariants;
   LatencySplits splits;
+  std::shared_ptr<const OmittedLoad> omitted;  // null until `--focus` leaves load out; only metrics read it
   SingleCopies single_copies;
   LoadSampler load;
   MetricHistory metric_history;
@@ -146,7 +148,7 @@ struct World {
          phase, touched, quotas, registry, security, state_stores, active_at, skipped, next_incarnation,
          next_client_node, outside_history, controllers, incarnations, fetches_cross_racks, single_copies,
          applied_metadata, overtaken_members)
-  NOT_STATE(plan, outside, awaited, outbox, observer, partition_counts, lag_cache)
+  NOT_STATE(plan, outside, awaited, outbox, observer, partition_counts, lag_cache, omitted)
 };
 
 }  // namespace kafkasim::sim

@@ -1,6 +1,7 @@
 """`run --focus`, runs that are stopped, and the reruns of `why`. The program must be on the PATH."""
 
 import csv
+import functools
 import json
 import signal
 import subprocess
@@ -46,12 +47,135 @@ def test_focus_leaves_out_only_the_healthy_load(scenario, tmp_path):
     left_out = sum(end - begin for begin, end in pauses)
     assert left_out > 1000
     assert not any(begin < 630 and end > 595 for begin, end in pauses)
-    assert focused["records"]["p"]["sent"] == pytest.approx(50 * (1200 - left_out), abs=1)
+    assert focused["records"]["p"]["sent"] == pytest.approx(50 * 1200, abs=1)
+    assert focused["partitions"]["t-0"]["log_end"] < 50 * (1200 - left_out)
     assert focused["records"]["p"]["lost"] == pytest.approx(whole["records"]["p"]["lost"], rel=0.5)
     assert [check["text"] for check in focused["expectations"]] == ["lost(p) > 0"]
     assert [check["text"] for check in focused["not_judged"]] == ["sent(p) == 60000"]
     assert focused["verdict"] == "not_judged"
     assert answer_of("run", tmp_path / "out", status=4)["fingerprint"] == focused["fingerprint"]
+
+
+BUSY = """name: busy
+duration: 3min
+topics: { t: { partitions: 3 }, other: {} }
+producers:
+  p: { topic: t, instances: 2, rate: poisson(100/s), key: uniform(1000) }
+  q: { topic: other, rate: 20/s, stop: 1min }
+consumers: { g: { topics: [t], members: 2, process: 1ms, config: { auto.offset.reset: earliest } } }
+timeline: [{ at: 90s, crash: leader of t-0, for: 10s }]
+show:
+  - acked(t)
+  - delivered(g, t)
+  - throughput(p)
+  - latency(p, p90)
+  - lost(p)
+  - acked(t-0)
+  - high_watermark(t-0)
+  - acked(p) from 30s to 60s
+"""
+
+
+@pytest.fixture(scope="module")
+def busy(tmp_path_factory):
+    """A folder with the scenario, and with its results `whole` and `focused`."""
+    folder = tmp_path_factory.mktemp("busy")
+    (folder / "busy.yaml").write_text(BUSY)
+    kafkasim("run", folder / "busy.yaml", "--out", folder / "whole")
+    kafkasim("run", folder / "busy.yaml", "--out", folder / "focused", "--focus")
+    return folder
+
+
+def stored(folder, file):
+    return [json.loads((folder / run / file).read_text()) for run in ("whole", "focused")]
+
+
+@pytest.mark.parametrize(
+    ("path", "tolerance"),
+    [
+        ("records.q.acked", 0.001),  # an even rate
+        ("records.total.sent", 0.02),  # four standard deviations of the Poisson arrivals
+        ("records.total.in_log", 0.02),
+        ("delivery.g.processed", 0.02),
+        ("delivery.g.once", 0.02),
+        ("latency.produce.p/1.count", 0.03),
+        ("latency.produce.p/1.p50_ms", 0.05),
+        ("latency.produce.p/1.p90_ms", 0.05),
+        ("latency.split.p/1.client_queue.p50_ms", 0.05),
+        ("latency.time_to_processed.g.p50_ms", 0.05),
+        ("after_start_up.g.first_delivery_p50_ms", 0.05),
+        ("shown_values.acked(t).value", 0.02),
+        ("shown_values.delivered(g, t).value", 0.02),
+        ("shown_values.throughput(p).value", 0.02),
+        ("shown_values.latency(p, p90).value", 0.05),
+    ],
+)
+def test_focus_estimates_the_figures_of_the_whole_run(busy, path, tolerance):
+    whole, focused = (functools.reduce(dict.get, path.split("."), result) for result in stored(busy, "result.json"))
+    assert focused == pytest.approx(whole, rel=tolerance)
+
+
+def test_the_estimates_agree_with_each_other(busy):
+    result = stored(busy, "result.json")[1]
+    assert sum(pause["end_s"] - pause["begin_s"] for pause in result["left_out"]) > 60
+    for name, latency in result["latency"]["produce"].items():
+        assert latency["count"] == result["records"][name]["acked"]
+    acked = result["records"]["p/1"]["acked"] + result["records"]["p/2"]["acked"]
+    assert acked == result["delivery"]["g"]["once"] == result["latency"]["time_to_processed"]["g"]["count"]
+    flows = stored(busy, "series/flow.json")[1]["clients"]
+    assert {flow["name"]: sum(row[2] for row in flow["latency"]) for flow in flows}["g"] == acked
+
+
+def test_each_value_is_measured_marked_or_absent(busy):
+    whole, focused = stored(busy, "result.json")
+    kinds = ["absent" if shown["value"] is None else "estimate" if "estimate" in shown else "measured"
+             for shown in focused["shown_values"].values()]
+    assert kinds == 4 * ["estimate"] + ["measured"] + 3 * ["absent"]
+    marked = {row["name"] for row in focused["measurements"] if "estimate" in row}
+    assert {"acked", "processed", "median_latency", "p99_end_to_end"} <= marked
+    assert not {"lost", "outage", "max_latency"} & marked
+    assert "estimates" not in whole and not any("estimate" in row for row in whole["measurements"])
+
+
+def test_the_series_have_the_estimates(busy):
+    def omitted_rows(file):
+        rows = list(csv.DictReader((busy / "focused" / "series" / file).read_text().splitlines()))
+        return [row for row in rows if row["load left out (--focus)"] == "1"][1:5]
+
+    assert [float(row["q acked"]) for row in omitted_rows("throughput.csv")] == 4 * [20]
+    assert all(5 < float(row["q p50_ms"]) < 10 for row in omitted_rows("latency.csv"))  # linger.ms is 5
+    assert [row["g"] for row in omitted_rows("lag.csv")] == 4 * ["NaN"]
+
+
+@pytest.mark.parametrize(("command", "file", "mark"), [("plot", "busy.svg", ">estimated<"),
+                                                       ("report", "busy.html", "with estimates")])
+def test_plot_and_report_can_focus(busy, command, file, mark):
+    kafkasim(command, busy / "busy.yaml", "--focus", "-o", busy / file)
+    assert mark in (busy / file).read_text()
+
+
+def test_the_table_marks_the_estimates(busy):
+    words = ["run", busy / "busy.yaml", "--focus", "--table"]
+    rows = csv.DictReader(kafkasim(*words, "csv").stdout.splitlines())
+    is_marked = {row["metric"]: row["label"].endswith("(estimate)") for row in rows}
+    assert is_marked["acked(p)"] and not is_marked["lost(p)"]
+    assert any("acked(t)" in line and "~" in line for line in kafkasim(*words, "md").stdout.splitlines())
+
+
+@pytest.mark.parametrize("length", [4, 6, 8])
+def test_the_end_of_a_backlog_is_not_copied(tmp_path, length):
+    """The freeze makes no rebalance, and its backlog drains for several seconds."""
+    (tmp_path / "drain.yaml").write_text(f"""name: drain
+start: warm
+duration: 10min
+topics: {{ t: {{}} }}
+producers: {{ p: {{ topic: t, rate: 50/s }} }}
+consumers: {{ g: {{ topics: [t], process: 10ms }} }}
+timeline: [{{ at: 20s, freeze: g/1, for: {length}s }}]
+""")
+    result = answer_of("run", tmp_path / "drain.yaml", "--focus")
+    assert result["left_out"]
+    assert result["latency"]["time_to_processed"]["g"]["p90_ms"] < 20  # at most 16 s of 600 s are delayed
 
 
 @pytest.mark.soak

@@ -234,6 +234,12 @@ void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
       ->check(CLI::Range(1, 65'535));
 }
 
+void add_focus(CLI::App& command, bool& focus) {
+  command.add_flag("--focus", focus,
+                   "Leave out the load while the cluster is healthy and no fault is near, and estimate it. A long run "
+                   "then ends much sooner.");
+}
+
 void describe_run(CLI::App& run, Arguments& arguments) {
   RunOptions& options = arguments.run;
   run.add_option("FILE", options.files,
@@ -263,10 +269,7 @@ void describe_run(CLI::App& run, Arguments& arguments) {
       "there before are replaced.");
   run.add_flag("--trace", options.recording.trace, "Also write every event of the simulation to DIR/events.ndjson.zst.")
       ->needs("--out");
-  run.add_flag(
-      "--focus", options.focus,
-      "Leave out the load while the cluster is healthy and no fault is near. A long run then ends much sooner. "
-      "The exit status is 4 if no expectation fails, but one cannot be judged.");
+  add_focus(run, options.focus);
   add(run, "--start-date", "DATE", options.start_date,
       "The date at which the run starts in DIR/metrics.om, as 2026-03-01 or 2026-03-01T12:00:00Z. The default is "
       "2026-01-01.")
@@ -427,6 +430,7 @@ void describe_plot(CLI::App& plot, PlotOptions& options) {
   add_vary(plot, options.sets);
   add_fault(plot, options.sets);
   add_seed(plot, options.seed);
+  add_focus(plot, options.focus);
 }
 
 void describe_report(CLI::App& report, ReportOptions& options) {
@@ -448,7 +452,8 @@ void describe_report(CLI::App& report, ReportOptions& options) {
   add_vary(report, options.sets);
   add_fault(report, options.sets);
   add_seed(report, options.seed);
-  for (const char* name : {"--what-if", "--variant", "--set", "--vary", "--fault", "--seed"})
+  add_focus(report, options.focus);
+  for (const char* name : {"--what-if", "--variant", "--set", "--vary", "--fault", "--seed", "--focus"})
     report.get_option(name)->needs("SOURCE");
 }
 

@@ -70,6 +70,7 @@ int record_runs(const PlotOptions& options, const SlideOptions& slide, const Pic
   run.variants = options.variants;
   run.sets = options.sets;
   run.seed = options.seed;
+  run.focus = options.focus;
   run.curves = options.metrics;
   run.recording.page = false;
   if (slide.from || slide.to) {
@@ -138,7 +139,8 @@ int picture_command(const PlotOptions& given, const Terminal& terminal) {
   const TemporaryResult work;
   fs::path directory = options.source;
   const bool resamples = (slide.from || slide.to) && is_repeatable(directory);
-  if (!fs::is_directory(directory) || resamples || !options.metrics.empty() || !options.sets.empty() || options.seed) {
+  if (!fs::is_directory(directory) || resamples || !options.metrics.empty() || !options.sets.empty() || options.seed ||
+      options.focus) {
     if (const int status = record_runs(options, slide, picture, work, terminal); status != exit_code::holds)
       return status;
     directory = work.directory();

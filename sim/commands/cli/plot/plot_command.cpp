@@ -147,7 +147,8 @@ bool chooses_one_picture(const PlotOptions& options) {
   for (const std::vector<std::string>* list :
        {&options.plots, &options.metrics, &options.variants, &options.clients, &options.sets})
     if (!list->empty()) return true;
-  return options.seed || !(options.from + options.to + options.size + options.title + options.layout).empty();
+  return options.seed || options.focus ||
+         !(options.from + options.to + options.size + options.title + options.layout).empty();
 }
 
 }  // namespace

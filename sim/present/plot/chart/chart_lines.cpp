@@ -66,6 +66,16 @@ void label_failed_sends(const RunData& run, const FlowData& flow, ChartLine& dra
   }
 }
 
+// The periods without load in a run with `--focus`.
+std::vector<Mark> left_out_periods(const RunData& run) {
+  std::vector<Mark> periods;
+  for (const JsonValue& period : run.result["left_out"].elements())
+    periods.push_back({number_of(period["begin_s"]), number_of(period["end_s"]), false, ""});
+  return periods;
+}
+
+bool is_estimated(Shape shape) { return shape != Shape::level && shape != Shape::offset && shape != Shape::metric; }
+
 class PanelBuilder {
  public:
   PanelBuilder(const PlotRow& row, const std::vector<NamedLine>& lines, const Axis& x, bool is_narrow)
@@ -175,6 +185,7 @@ class PanelBuilder {
     const DataLine& data = *line.data;
     const double visible = (x_.high - x_.low) / 200, start_up = start_up_of(line);
     if (start_up > x_.low + visible) add_band({"start-up of the group", Hue::start_up}, {{0, start_up, false, ""}});
+    add_band({is_estimated(row_.shape) ? "estimated" : "load left out", Hue::left_out}, left_out_periods(*line.run));
     if (shows_outcomes(row_, data))
       for (const FlowData::Outcome& outcome : data.flow->outcomes) {
         ChartBand band = outcome_band(outcome, row_.shape, is_narrow_);
@@ -251,7 +262,11 @@ class PanelBuilder {
   // Each clear peak of a single line has its height. The highest one is the summary's figure, unless records still
   // wait.
   void add_age_labels(const NamedLine& line, ChartLine& drawn) const {
-    const Points after_start_up = part_of_line(drawn.points, start_up_of(line), HUGE_VAL);
+    Points after_start_up = part_of_line(drawn.points, start_up_of(line), HUGE_VAL);
+    // The start-up can end while the line falls from its peak. The point at that time is no peak.
+    if (after_start_up.size() > 1 && after_start_up[0].x == start_up_of(line) &&
+        after_start_up[0].y > after_start_up[1].y)
+      after_start_up.erase(after_start_up.begin());
     const bool has_one = !line.owner.empty() || highest(after_start_up) < 1;  // the axis has at least a second
     for (const Curve::Point& peak : labelled_peaks(after_start_up, has_one ? 1 : is_narrow_ ? 2 : 4)) {
       const FigureValue* value = line.data->value;

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "core/base/invariant.hpp"
+#include "sim/run/kernel/wide.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -52,12 +54,20 @@ void CoarseHistogram::add_run(Duration first, Duration spacing, std::int64_t cou
   }
 }
 
-void CoarseHistogram::merge(const CoarseHistogram& other) {
-  for (std::size_t i = 0; i < other.counts_.size(); ++i)
-    if (other.counts_[i] > 0) bucket(other.first_ + static_cast<std::int64_t>(i)) += other.counts_[i];
-  count_ += other.count_;
-  min_ = std::min(min_, other.min_);
-  max_ = std::max(max_, other.max_);
+void CoarseHistogram::merge(const CoarseHistogram& other) { add_copies(other, other.count_); }
+
+// The running total is rounded, so the counts add up.
+void CoarseHistogram::add_copies(const CoarseHistogram& sample, std::int64_t count) {
+  std::int64_t seen = 0, added = 0;
+  for (std::size_t i = 0; i < sample.counts_.size(); ++i) {
+    if (sample.counts_[i] == 0) continue;
+    seen += sample.counts_[i];
+    const std::int64_t total = count == sample.count_ ? seen : multiply_divide(seen, count, sample.count_);
+    bucket(sample.first_ + static_cast<std::int64_t>(i)) += total - std::exchange(added, total);
+  }
+  count_ += count;
+  min_ = std::min(min_, sample.min_);
+  max_ = std::max(max_, sample.max_);
 }
 
 Duration CoarseHistogram::at_rank(std::int64_t rank) const {

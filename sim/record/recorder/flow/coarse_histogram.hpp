@@ -13,6 +13,8 @@ class CoarseHistogram {
   /// Adds the `count` values first, first - spacing, and so on. A value below 0 counts as 0.
   void add_run(Duration first, Duration spacing, std::int64_t count);
   void merge(const CoarseHistogram& other);
+  /// Adds `count` values with the distribution of `sample`, which is not empty unless `count` is 0.
+  void add_copies(const CoarseHistogram& sample, std::int64_t count);
 
   std::int64_t count() const { return count_; }
   Duration max() const { return Duration{max_}; }

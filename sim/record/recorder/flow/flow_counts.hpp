@@ -17,6 +17,9 @@
 
 namespace kafkasim::sim {
 
+struct ClientLoad;
+struct OmittedPeriod;
+
 /// The slowest of some records.
 struct LongestWait {
   Instant sent{};
@@ -52,6 +55,7 @@ struct FlowInterval {
     backlog,
     in_workers,   // delivered to a member with worker threads, and not finished
     behind_send,  // due, and waiting for a blocked call
+    omitted_in_producer,  // the estimate of `--focus`
     kCounts
   };
   std::array<std::int64_t, kCounts> counts{};
@@ -76,6 +80,10 @@ struct FlowGrid {
   std::vector<Instant> edges;  // interval i is [edges[i], edges[i + 1])
   Duration shown{};            // the length of the time axis that the result is meant for
 };
+
+/// Adds the client's records of an omitted period, as far as they lie before `until`. Defined in flow_estimates.cpp.
+void add_omitted_records(const FlowGrid& grid, const OmittedPeriod& period, const ClientLoad& load, Instant until,
+                         FlowCounts& client);
 
 // Defined in flow_rows.cpp.
 

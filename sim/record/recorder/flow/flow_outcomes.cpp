@@ -8,6 +8,7 @@
 #include "sim/record/recorder/flow/flow_recorder.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/outside_history.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
@@ -204,6 +205,16 @@ void FlowRecorder::add_outcomes(const World& world, HostIndex host, const Verdic
   }
 }
 
+void FlowRecorder::add_omitted_load(const View& view, const FlowGrid& grid) {
+  for (const auto& period : view.omitted()->periods) {
+    for (std::size_t group = 0; group < period->load.groups.size(); ++group)
+      if (const ClientLoad& load = period->load.groups[group]; load.records > 0)
+        add_omitted_records(grid, *period, load, omitted_until(view), clients_[group]);
+    for (const auto& [host, load] : period->load.producers)
+      add_omitted_records(grid, *period, load, omitted_until(view), clients_[senders_.at(host).client]);
+  }
+}
+
 Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const LagMeter& lag, const SeriesTable& series,
                            const FaultSeries& faults) {
   const View view{world};
@@ -212,6 +223,7 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
   for (const auto& [host, sender] : senders_) add_outcomes(world, host, verdict);
   FlowGrid grid{edges_, range_.from < range_.to ? range_.to - range_.from : std::max(last_send_, kStart) - kStart};
   grid.edges.push_back(std::max(world.now(), edges_.back() + 1ns));
+  if (view.omitted() != nullptr) add_omitted_load(view, grid);
   std::vector<Instant> cuts = cuts_before_faults(view, faults);
   std::vector<std::span<const SeriesPoint>> lag_peaks;  // the first columns are those of the groups, in their order
   for (const SeriesColumn& column : series.columns)

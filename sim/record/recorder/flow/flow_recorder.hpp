@@ -71,6 +71,7 @@ class FlowRecorder : public EventObserver {
                 Fate fate);
   void add_batch_outcome(const World& world, HostIndex host, PayloadId id, const Verdict& verdict);
   void add_outcomes(const World& world, HostIndex host, const Verdict& verdict);
+  void add_omitted_load(const View& view, const FlowGrid& grid);
 
   // real_flows.cpp
   void sample_real_groups(const View& view);

@@ -111,7 +111,8 @@ std::vector<WaitingRow> waiting_rows(const FlowGrid& grid, const FlowCounts& cli
     const std::int64_t gone = total[before_start] + total[became_lost] + total[became_failed] + total[became_dropped];
     // A group can receive a record before it is acknowledged.
     const std::int64_t left = std::max(total[left_producer], client.flow.is_group ? total[arrived] + gone : 0);
-    const std::int64_t in_producer = std::max<std::int64_t>(0, total[sent] - left) + now[behind_send];
+    const std::int64_t in_producer =
+        std::max<std::int64_t>(0, total[sent] - left) + now[behind_send] + now[omitted_in_producer];
     rows.push_back({grid.edges[i + 1], {in_producer, now[backlog]}, std::min(now[backlog], now[in_workers])});
   }
   return thinned_rows(rows, grid.shown / 250);

@@ -14,6 +14,7 @@
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/progress/lag_sum.hpp"
 #include "sim/run/progress/latency_window.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 
@@ -67,6 +68,18 @@ std::vector<BrokerId> replicas_at_any_time(const View& view, TopicPartition tp) 
   return replicas;
 }
 
+// The History gets the latencies of an omitted period only at its end.
+template <class Client>
+void advance_window(LatencyWindow& window, const LatencyHistogram& latencies, const View& view, Client client,
+                    ClientLoad::Latency step) {
+  const OmittedLoad* omitted = view.omitted();
+  const ClientLoad* load = omitted != nullptr && omitted->is_open ? omitted->periods.back()->load.of(client) : nullptr;
+  if (load == nullptr) return window.advance(latencies);
+  LatencyHistogram estimated = latencies;
+  estimated.add_copies(load->latencies[step], omitted->periods.back()->before(view.now(), load->records));
+  window.advance(estimated);
+}
+
 SeriesSample millionths(const Value& value) {
   if (value.kind == Value::Kind::duration) return value.number / 1000;
   if (!value.is_number() && value.kind != Value::Kind::boolean) return std::nullopt;
@@ -100,45 +113,46 @@ void SeriesRecorder::add_lags(const View& view, LagMeter& meter) {
 }
 
 void SeriesRecorder::add_rates(const View& view) {
-  const auto add_rate = [this](std::string name, auto total) {
-    add(SeriesKind::throughput, std::move(name), [total, last = SeriesPoint{kStart, 0}](const View& now) mutable {
-      const SeriesPoint before = std::exchange(last, SeriesPoint{now.now(), total(now)});
+  const auto add_rate = [this](std::string name, auto client, auto total) {
+    add(SeriesKind::throughput, std::move(name), [=, last = SeriesPoint{kStart, 0}](const View& now) mutable {
+      const SeriesPoint before = std::exchange(last, SeriesPoint{now.now(), total(now) + omitted_records(now, client)});
       return (last.value - before.value) * 1'000'000'000 / (last.at - before.at).count();
     });
   };
   for (const auto& producer : view.history().producers()) {
     const HostIndex host = producer.first;
-    add_rate(view.host(host).name + " sent",
+    add_rate(view.host(host).name + " sent", host,
              [host](const View& now) { return sends_before(now, host, now.now() + 1ns); });
-    add_rate(view.host(host).name + " acked",
+    add_rate(view.host(host).name + " acked", host,
              [host](const View& now) { return now.history().producer(host)->counts.acked; });
   }
   for (const GroupSpec& group : view.scenario().consumers)
-    add_rate(group.name + " delivered",
+    add_rate(group.name + " delivered", view.group(group.name),
              [id = view.group(group.name)](const View& now) { return now.history().group(id).delivered; });
 }
 
 void SeriesRecorder::add_latencies(const View& view) {
   // The first of the three columns moves their window.
-  const auto add_percentiles = [this](SeriesKind kind, const std::string& client, auto histogram_of) {
+  const auto add_percentiles = [this](SeriesKind kind, const std::string& client_name, auto client,
+                                      ClientLoad::Latency step, auto histogram_of) {
     const auto window = std::make_shared<LatencyWindow>();
     for (const auto& [name, percent] : {std::pair{" p50_ms", 50}, {" p99_ms", 99}, {" max_ms", 100}}) {
-      const auto probe = [window, histogram_of, rank = percent](const View& now) {
-        if (rank == 50) window->advance(*histogram_of(now.history()));
+      const auto probe = [=, rank = percent](const View& now) {
+        if (rank == 50) advance_window(*window, *histogram_of(now.history()), now, client, step);
         const std::optional<Duration> value = window->percentile(rank);
         return value ? SeriesSample{value->count()} : SeriesSample{};
       };
-      add(kind, client + name, probe, true);
+      add(kind, client_name + name, probe, true);
     }
   };
   for (const auto& producer : view.history().producers())
-    add_percentiles(SeriesKind::latency, view.host(producer.first).name,
+    add_percentiles(SeriesKind::latency, view.host(producer.first).name, producer.first, ClientLoad::produce,
                     [host = producer.first](const History& history) { return &history.producer(host)->latency; });
   for (const GroupSpec& group : view.scenario().consumers) {
     const GroupId id = view.group(group.name);
-    add_percentiles(SeriesKind::end_to_end, group.name,
+    add_percentiles(SeriesKind::end_to_end, group.name, id, ClientLoad::end_to_end,
                     [id](const History& history) { return &history.group(id).end_to_end; });
-    add_percentiles(SeriesKind::first_delivery, group.name,
+    add_percentiles(SeriesKind::first_delivery, group.name, id, ClientLoad::first_delivery,
                     [id](const History& history) { return &history.group(id).first_delivery.histogram(); });
   }
 }
@@ -171,7 +185,8 @@ void SeriesRecorder::add_counts(const View& view) {
     const HostIndex host = producer.first;
     const std::string& name = view.host(host).name;
     const auto count_of = [host](const View& now) { return &now.history().producer(host)->counts; };
-    add(SeriesKind::records, name + " acked", [count_of](const View& now) { return count_of(now)->acked; });
+    add(SeriesKind::records, name + " acked",
+        [count_of, host](const View& now) { return count_of(now)->acked + omitted_records(now, host); });
     if (!producer.second.outside)
       add(SeriesKind::records, name + " failed", [count_of](const View& now) { return count_of(now)->failed; });
     add(SeriesKind::records, name + " removed", [this, host, count_of](const View& now) {

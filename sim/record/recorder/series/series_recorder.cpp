@@ -7,6 +7,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -30,6 +31,18 @@ Duration interval_after(const Scenario& scenario, Instant at) {
 bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<BrokerId>& required) {
   return std::any_of(required.begin(), required.end(),
                      [&](BrokerId id) { return std::find(brokers.begin(), brokers.end(), id) == brokers.end(); });
+}
+
+// A lag without load is 0, which says nothing about the lag of a whole run. So these samples have no value.
+[[gnu::cold]] void mark_omitted_load(const OmittedLoad& omitted, SeriesTable& table) {
+  for (const auto& period : omitted.periods) table.omitted.emplace_back(period->begin, period->end);
+  for (SeriesColumn& series : table.columns) {
+    if (!has_peaks(series.kind)) continue;
+    for (std::size_t i = 0; i < series.samples.size(); ++i)
+      if (omitted.contains(table.times(series.kind)[i])) series.samples[i].reset();
+    std::erase_if(series.extremes,
+                  [&](const SeriesPoint& point) { return point.value == 0 && omitted.contains(point.at); });
+  }
 }
 
 }  // namespace
@@ -155,6 +168,7 @@ SeriesTable SeriesRecorder::finish(const World& world, const Verdict& verdict) {
   sample(view, true);
   add_curves(view, &verdict);
   add_final_counts(view, verdict);
+  if (view.omitted() != nullptr) mark_omitted_load(*view.omitted(), table_);
   return std::move(table_);
 }
 

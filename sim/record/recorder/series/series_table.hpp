@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/base/time.hpp"
@@ -67,6 +68,7 @@ struct SeriesTable {
   std::deque<SeriesColumn> columns;
   std::vector<Instant> times_from_zero, interval_ends;
   Duration interval{};  // between `interval_ends`, outside a chosen range of time
+  std::vector<std::pair<Instant, Instant>> omitted;  // the periods whose load `--focus` has left out
 
   const std::vector<Instant>& times(SeriesKind kind) const {
     return starts_at_zero(kind) ? times_from_zero : interval_ends;

@@ -56,6 +56,10 @@ class RunMeasurements : MeasurementList {
       if (problem.figure != Figure::none) totals.insert(figure_call(problem.figure, problem.client));
     for (Measurement& row : rows)
       if (!totals.empty() && totals.contains(figure_call(row.type->figure, row.client))) row.level = RowLevel::table;
+    if (result_.has_estimates())
+      for (Measurement& row : rows)
+        row.is_estimate =
+            row.shown != nullptr ? row.shown->is_estimate : row.type->is_estimated && row.value.is_number();
     stable_order(rows, [](const Measurement& a, const Measurement& b) { return a.type < b.type; });
     return rows;
   }
@@ -82,9 +86,10 @@ class RunMeasurements : MeasurementList {
       add_time(Figure::behind, result_.outside->behind);
       show_if(result_.outside->behind >= 100ms, {Figure::behind});
     }
-    if (const Message caveat = result_.coverage ? result_.coverage->title() : Message{})
-      add(Figure::note, Value::boolean(true), "coverage_note." + caveat.text(),
-          {"summary.note.coverage", {{"what", caveat}}});
+    if (result_.is_partial())
+      add(Figure::note, Value::boolean(true), "coverage_note." + result_.coverage->title().text(),
+          {"summary.note.coverage", {{"what", result_.coverage->title()}}});
+    add_note("estimate_note", "summary.note.estimate", result_.has_estimates());
   }
 
   void producers() {
@@ -394,7 +399,7 @@ std::vector<FigureValue> figure_values(const Result& result) {
   for (const Measurement& row : measurements_of(result))
     if (row.type->is_metric && row.value.is_number())
       values.push_back({row.type->figure, row.role, row.client, row.value.number / row.value.divisor,
-                        row.level == RowLevel::table && !row.is_repetition, row.client_number});
+                        row.level == RowLevel::table && !row.is_repetition, row.client_number, row.is_estimate});
   return values;
 }
 

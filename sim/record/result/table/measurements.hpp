@@ -28,6 +28,7 @@ struct Measurement {
   std::size_t client_number = 0;      // as in FigureValue
   const ShownValue* shown = nullptr;  // the line of `show` in the Result
   bool is_repetition = false;         // it is in the table although another row has about the same value
+  bool is_estimate = false;           // of a focused run
 
   /// The field `name` in result.json.
   std::string name() const;

@@ -130,7 +130,7 @@ std::string RunWarning::key() const {
 }
 
 void add_warnings(const View& view, Result& result) {
-  const bool is_whole = !result.is_partial() && (!result.coverage || result.coverage->pauses.empty());
+  const bool is_whole = !result.is_partial() && !result.has_estimates();
   std::vector<RunWarning> warnings;
   if (!result.is_partial()) warn_of_producers(view.scenario(), is_whole ? &view : nullptr, warnings);
   if (is_whole) warn_of_unwritten_topics(view, warnings);

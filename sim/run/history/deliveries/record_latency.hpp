@@ -32,6 +32,7 @@ class RecordLatency {
   /// within() knows only the records that are added with `keeps_times`.
   void add(const TimedRecords& records, bool keeps_times);
   const LatencyHistogram& histogram() const { return histogram_; }
+  LatencyHistogram& histogram() { return histogram_; }
   /// The latencies of the records that reached the step in [from, to].
   LatencyHistogram within(Instant from, Instant to) const;
   /// The slowest record of the run; null if there is no record.

@@ -24,6 +24,25 @@ std::int64_t exact_percentile(const std::vector<std::int64_t>& sorted, std::int6
 
 }  // namespace
 
+TEST_CASE("copies of a later part of a histogram have its distribution", "[check][histogram]") {
+  LatencyHistogram all;
+  all.add(5s, 7);
+  const LatencyHistogram earlier = all;
+  all.add(1000ns, 90);
+  all.add(2000ns, 10);
+  const LatencyHistogram sample = all.since(earlier);
+  CHECK(sample.count() == 100);
+  CHECK(sample.max() == 2000ns);
+  for (const std::int64_t count : {10, 250, 1'000'000'000}) {
+    LatencyHistogram copies;
+    copies.add_copies(sample, count);
+    CHECK(copies.count() == count);
+    CHECK(copies.mean() == 1100ns);
+    CHECK(copies.percentile(90, 100) == 1000ns);
+    CHECK(copies.percentile(91, 100) == 2000ns);
+  }
+}
+
 TEST_CASE("percentiles are those of the sorted values, within 0.1 %", "[check][histogram]") {
   Stream random{4};
   for (const int bits : {8, 14, 24, 34, 44}) {

@@ -305,6 +305,8 @@ interface Run extends RunFigures {
   committed_lag?: Record<string, { peak: number | null }>;
   /** The figures of the groups that have a separate start-up, from its end on. */
   after_start_up?: Record<string, { from: number; pause: number; peak_committed_lag: number | null }>;
+  /** The begin and the end of each period whose load `--focus` has left out. */
+  estimated_periods?: [number, number][];
   warnings?: string[];
   warm_start_hint?: string;
   closeups: Closeup[];

@@ -2,7 +2,7 @@
 import { fontSize, make, svg } from "../common/dom.js";
 
 /** The width in em that the label of the start-up needs. */
-const START_UP_WIDTH = 4.2;
+const START_UP_WIDTH = 4.2, ESTIMATED_WIDTH = 5.2;
 /** In pixels. A shorter period or line would not be visible. */
 const MIN_WIDTH = 3;
 
@@ -40,12 +40,17 @@ export class Strip {
   get height() { return this.plot.clientHeight; }
 
   /**
-   * Shades the start-up and the faults.
+   * Shades the start-up, the periods that `--focus` has estimated, and the faults.
    * @param {number} startUp the end of the start-up @param {Fault[]} faults
    */
   drawBackground(startUp, faults = []) {
     const { height } = this;
     if (startUp) this.shade("area start-up", 0, startUp, height);
+    for (const [from, to] of this.run.estimated_periods ?? []) {
+      this.shade("area estimated", from, to, height);
+      if (this.x(Math.min(to, this.until)) - this.x(from) < ESTIMATED_WIDTH * fontSize(this.plot)) continue;
+      make(this.plot, "span", "strip-note of-estimate", "estimated").style.left = `${this.x(from)}px`;
+    }
     for (const { start, end } of faults) this.shade("area in-fault", start, end ?? this.run.end, height);
     if (this.x(Math.min(startUp, this.until)) < START_UP_WIDTH * fontSize(this.plot)) return;
     make(this.plot, "span", "strip-note", "start-up");
