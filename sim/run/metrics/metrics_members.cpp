@@ -10,6 +10,7 @@
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/progress/log_records.hpp"
 #include "sim/run/progress/omitted_load.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
@@ -188,13 +189,6 @@ Value group_throughput_within(const Asked& asked, Instant from, Instant to) {
 
 // --- by time --------------------------------------------------------------------------------------------------------
 
-std::vector<TopicPartition> of_interest(const Asked& asked) {
-  if (asked.subject.by_partition) return partitions_of(asked);
-  std::vector<TopicPartition> all;
-  for (const auto& [tp, part] : of_group(asked).committed) all.push_back(tp);
-  return all;
-}
-
 // The batch with the first record from `from` on and below `to`; markers of transactions are none.
 const Batch* first_record(const core::Log& log, Offset from, Offset to) {
   if (from >= to) return nullptr;
@@ -206,14 +200,14 @@ const Batch* first_record(const core::Log& log, Offset from, Offset to) {
 
 // How old the first record is that a client can see and the group has not committed.
 Value committed_time_lag(const Asked& asked) {
-  const GroupHistory& group = of_group(asked);
+  const GroupProgress progress{asked.view, asked.subject.group};
   std::optional<Duration> longest;
-  for (const TopicPartition tp : of_interest(asked)) {
+  for (const TopicPartition tp : asked.subject.by_partition ? partitions_of(asked) : progress.partitions()) {
     const core::Partition* leader = asked.view.leader_replica(tp);
-    const auto committed = group.committed.find(tp);
-    if (leader == nullptr || committed == group.committed.end()) continue;
+    const Offset committed = progress.committed(tp);
+    if (leader == nullptr || !committed.known()) continue;
     Duration age{};
-    const Offset first = std::max(committed->second, leader->log().log_start());
+    const Offset first = std::max(committed, leader->log().log_start());
     if (const Batch* batch = first_record(leader->log(), first, leader->high_watermark()))
       age = asked.view.now() -
             batch->timestamp(static_cast<std::int32_t>(std::max<std::int64_t>(0, first - batch->base_offset)));
@@ -308,7 +302,7 @@ constexpr Name kMembersNames[] = {
      domain::consumers | domain::groups | domain::logs | domain::metadata,
      "The committed lag as a time: the age, by its timestamp, of the first record between the committed offset and "
      "the high watermark. The value is the maximum over the partitions, and 0 s without lag. It is `none` if no "
-     "partition has a running leader and an offset that a member committed outside a transaction.",
+     "partition has a running leader and a committed offset.",
      committed_time_lag, nullptr, Past::none, nullptr, ages},
     {"out_of_order", "G, key", Measure::final, Dimension::count, domain::consumers,
      "The number of records that poll() returned after a record with the same key that the same producer sent "
