@@ -221,15 +221,15 @@ class PanelBuilder {
     const Curve::Point peak = peak_of(after_start_up);
     const char* const unit = data.is_time ? "s" : "";
     const FigureValue figure = data.value != nullptr ? *data.value : FigureValue{};
-    const std::string amount = value_text(data.value != nullptr ? amount_of(figure)
-                                          : data.is_time        ? peak.y
-                                                                : std::round(peak.y),
-                                          unit);
+    const double height = data.is_time ? peak.y : std::round(peak.y);
+    const std::string amount = (figure.is_estimate ? kEstimateMark : "") +
+                               value_text(data.value != nullptr ? amount_of(figure) : height, unit);
     std::vector<LineLabel>& labels = drawn.labels;
     if (row_.shape == Shape::percentile) {
       for (const double rank : {kMedianRank, kP99Rank})
         for (const Curve::Point& point : part_of_line(drawn.points, rank, HUGE_VAL)) {
-          labels.push_back({value_text(point.y, unit), Curve::Point{rank, point.y}, true});
+          const char* const mark = line.run->result["estimates"] ? kEstimateMark : "";
+          labels.push_back({mark + value_text(point.y, unit), Curve::Point{rank, point.y}, true});
           break;
         }
       if (!name.empty()) labels.push_back({name});
@@ -285,7 +285,8 @@ class PanelBuilder {
     if (data.value == nullptr) {
       drawn.labels.push_back({name});
     } else {
-      const std::string amount = value_text(amount_of(*data.value), "s");
+      const std::string amount =
+          (data.value->is_estimate ? kEstimateMark : "") + value_text(amount_of(*data.value), "s");
       drawn.labels.push_back({is_narrow_ ? name + ": " + amount : name + " (whole run: " + amount + ")",
                               point_near(drawn.points, amount_of(*data.value)), false, *data.value});
     }

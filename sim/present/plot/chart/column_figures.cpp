@@ -209,6 +209,8 @@ void add_figures(std::span<const RunData> runs, const SlideOptions& options, Cha
     const bool is_same = reads_the_same(figure);
     for (std::size_t r = 0; r < (has_columns || !is_same ? runs.size() : 1); ++r) {
       Caption caption = caption_of(figure, r, figures);
+      if (row_of(figure.figure).is_estimated && runs[r].result["estimates"] && !caption.text.empty())
+        caption.text += " (estimate)";
       if (has_columns) {
         chart.columns[r].figures.push_back(std::move(caption));
       } else if (figure.amounts[r] > 0 || (figure.amounts[r] == 0 && &figure == figures.data())) {
