@@ -6,6 +6,7 @@ kafkasim_unit_tests(sim
   analysis/claims/claim_corpus.cpp analysis/claims/false_sentences_test.cpp
   analysis/causes/steps_test.cpp analysis/problems/problems_test.cpp analysis/problems/wait_causes_test.cpp
     analysis/problems/short_histories_test.cpp
+  commands/apptest/bugs_test.cpp
   commands/cli/command_line_test.cpp commands/cli/compare_command_test.cpp commands/cli/drill_command_test.cpp
   commands/cli/learn_command_test.cpp
   commands/cli/explore_command_test.cpp commands/cli/help_and_hints_test.cpp commands/cli/output_errors_test.cpp

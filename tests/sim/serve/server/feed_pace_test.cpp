@@ -37,6 +37,15 @@ TEST_CASE("a short feed keeps its last record back only for a fault", "[serve]")
   }
 }
 
+TEST_CASE("a slow feed outlasts the default heartbeat interval after the first commit", "[serve]") {
+  FeedPace pace{200, FeedMode::slow, true};
+  FeedProgress progress;
+  CHECK(due_after(1s, pace, progress) == 50);
+  progress.committed = 50;
+  CHECK(due_after(4s, pace, progress) < 180);
+  CHECK(due_after(1s, pace, progress) == 180);
+}
+
 TEST_CASE("a burst follows the first commit, and the rest waits for the fault", "[serve]") {
   FeedPace pace{200, FeedMode::burst, true};
   FeedProgress progress;
