@@ -67,6 +67,11 @@ class LatencyHistogram {
   Duration percentile(std::int64_t numerator, std::int64_t denominator) const;
   /// (top of bucket, count) of buckets that are not empty, ascending.
   std::vector<std::pair<Duration, std::int64_t>> buckets() const;
+  /// The same without a copy: visit(index on the LogLinearAxis, count), until one visit returns false.
+  template <class Visit>
+  void each_bucket(Visit&& visit) const {
+    counts_.each(visit);
+  }
 
   friend bool operator==(const LatencyHistogram&, const LatencyHistogram&) = default;
   NOT_STATE(counts_, sum_)  // the buckets and both parts of the sum show it

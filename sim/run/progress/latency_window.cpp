@@ -1,22 +1,31 @@
 #include "sim/run/progress/latency_window.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <utility>
 
 #include "sim/run/history/histogram.hpp"
 
 namespace kafkasim::sim {
 
-void LatencyWindow::advance(const LatencyHistogram& histogram) {
+// Each sample of a series calls it, and a histogram has thousands of buckets. So it updates `all_` in place.
+[[gnu::flatten]] void LatencyWindow::advance(const LatencyHistogram& histogram) {
   added_.clear();
   count_ = histogram.count() - std::exchange(total_, histogram.count());
   if (count_ == 0) return;
   max_ = histogram.max();
-  const Buckets before = std::exchange(all_, histogram.buckets());
-  auto earlier = before.begin();
-  for (auto [top, count] : all_) {
-    if (earlier != before.end() && earlier->first <= top) count -= (earlier++)->second;
-    if (count > 0) added_.emplace_back(top, count);
-  }
+  std::vector<Bucket> fresh;
+  auto known = all_.begin();
+  histogram.each_bucket([&](std::size_t bucket, std::int64_t count) {
+    const auto index = static_cast<std::int64_t>(bucket);
+    const bool is_known = known != all_.end() && known->index == index;
+    const std::int64_t before = is_known ? std::exchange((known++)->count, count) : 0;
+    if (!is_known) fresh.push_back({index, count});
+    if (count > before) added_.push_back({index, count - before});
+    return true;
+  });
+  const auto middle = all_.insert(all_.end(), fresh.begin(), fresh.end());
+  std::inplace_merge(all_.begin(), middle, all_.end(), [](Bucket a, Bucket b) { return a.index < b.index; });
 }
 
 std::optional<Duration> LatencyWindow::percentile(std::int64_t percent) const {
@@ -24,9 +33,9 @@ std::optional<Duration> LatencyWindow::percentile(std::int64_t percent) const {
 }
 
 std::optional<Duration> LatencyWindow::at_rank(std::int64_t rank) const {
-  for (const auto& [top, count] : added_) {
+  for (const auto& [index, count] : added_) {
     rank -= count;
-    if (rank <= 0) return std::min(top, max_);
+    if (rank <= 0) return std::min(Duration{LogLinearAxis::upper(index)}, max_);
   }
   return std::nullopt;
 }

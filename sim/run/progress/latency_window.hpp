@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <utility>
 #include <vector>
 
 #include "core/base/time.hpp"
@@ -24,9 +23,11 @@ class LatencyWindow {
   std::optional<Duration> at_rank(std::int64_t rank) const;
 
  private:
-  using Buckets = std::vector<std::pair<Duration, std::int64_t>>;
+  struct Bucket {
+    std::int64_t index, count;  // see LogLinearAxis
+  };
 
-  Buckets all_, added_;
+  std::vector<Bucket> all_, added_;
   std::int64_t total_ = 0, count_ = 0;  // of the values in all_ and in added_
   Duration max_{};
 };
