@@ -198,11 +198,12 @@ void add_design_values(const TopicSpec& topic, const Scenario& scenario, Placeho
 // bytes fills the disks, whichever client has the problem.
 void add_size_limit(const Scenario& scenario, const TopicSpec* topic, PlaceholderValues& values) {
   constexpr std::int64_t kSmallestSegment = 1 << 20;
+  if (!scenario.cluster.disk.capacity_bytes) return;
   for (const TopicSpec& other : scenario.topics)
     if (topic == nullptr ||
         topic_traffic(other.name, scenario).bytes_per_s > topic_traffic(topic->name, scenario).bytes_per_s)
       topic = &other;
-  if (topic == nullptr || !scenario.cluster.disk.capacity_bytes) return;
+  if (topic == nullptr) return;
   const std::int64_t partitions = topic->assignment.empty() ? topic->partitions : std::ssize(topic->assignment);
   const std::int64_t limit = *scenario.cluster.disk.capacity_bytes / 4 / std::max<std::int64_t>(1, partitions);
   const std::int64_t segment = std::min(topic->config.segment_bytes, std::max(kSmallestSegment, limit / 4));

@@ -96,7 +96,9 @@ std::vector<Symptom> reported_symptoms(const Result& result) {
   // The charts and tables also link to figures that are no problem of their own.
   for (std::size_t i = 0; i < kSymptomKinds; ++i) {
     const auto kind = static_cast<SymptomKind>(i);
-    for (const std::string& client : clients_of(result)) {
+    for (const auto& [name, total] : amounts_by_client(result, kind)) {
+      if (symptoms.size() == kMost) return symptoms;
+      const std::string& client = name;  // clang 14 cannot capture a structured binding
       // Clients wait in healthy runs too, and retention deletes records by design.
       const bool routine = severity_of(kind) == SymptomSeverity::delay || kind == SymptomKind::removed;
       const auto notable = [&](const Finding& finding) {
@@ -104,7 +106,7 @@ std::vector<Symptom> reported_symptoms(const Result& result) {
                finding.weight > (kind == SymptomKind::removed ? 60 : 0);
       };
       const bool in_story = std::any_of(result.findings.begin(), result.findings.end(), notable);
-      if (routine ? in_story : amount(result, kind, client) > 0 || (in_story && kind == SymptomKind::reordered))
+      if (routine ? in_story : total > 0 || (in_story && kind == SymptomKind::reordered))
         add(kind == SymptomKind::lag ? named_symptom(result, kind, 0, client).value_or(Symptom{kind, client})
                                      : Symptom{kind, client});
     }

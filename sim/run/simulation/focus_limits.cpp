@@ -312,10 +312,10 @@ std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& grou
   for (const MemberSpec& member : group.members)
     longest =
         std::max(longest, mean_of_distribution(member.process) / std::max<std::int64_t>(member.workers.threads, 1));
-  for (const ProducerSpec& producer : scenario.producers)
-    for (const TopicSpec& topic : scenario.topics) {
-      if (std::count(producer.topics.begin(), producer.topics.end(), topic.name) == 0 || !may_read(group, topic.name))
-        continue;
+  for (const TopicSpec& topic : scenario.topics) {
+    if (!may_read(group, topic.name)) continue;
+    for (const ProducerSpec& producer : scenario.producers) {
+      if (std::count(producer.topics.begin(), producer.topics.end(), topic.name) == 0) continue;
       const bool is_skewed = producer.key.kind == KeySpec::Kind::constant || producer.key.kind == KeySpec::Kind::hot ||
                              producer.key.kind == KeySpec::Kind::zipf ||
                              producer.partition.kind == PartitionChoice::Kind::fixed;
@@ -323,6 +323,7 @@ std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& grou
       load += static_cast<Wide>(producer.rate.per_1000s) * static_cast<Wide>(longest) /
               static_cast<Wide>(topic.partitions * std::ssize(producer.topics)) * static_cast<Wide>(own);
     }
+  }
   return static_cast<std::int64_t>(std::min(load / kScale, kHighest));
 }
 
