@@ -177,7 +177,8 @@ class ApplicationTest {
     if (schedule != kBaseline) {
       plan.commits = baseline_.commits();
       plan.stall = baseline_.has_finished_input() ? stall_time() : 0s;
-      plan.writes = baseline_.has_writer() ? (*baseline_.first.find(kWorkerName))["sent"] : 0;
+      if (baseline_.has_writer() || plan.commits == wire::UsualCommits::none)
+        plan.writes = (*baseline_.first.find(kWorkerName))["sent"];
     }
     job.variables = {{wire::kTestVariable, plan.text()}, {"KAFKASIM_WITNESS", "/dev/null"}};
     // The command may wait for the old address of the service, so a longer wait would show nothing.

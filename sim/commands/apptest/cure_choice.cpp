@@ -87,7 +87,8 @@ struct Conduct {
     // The lead of the commits means nothing for a worker that filters or merges records.
     const bool leads = without_fault.fed > 0 && usual["stored"] > 0 && usual["stored"] % without_fault.fed == 0 &&
                        usual["commit_lead"] + usual_at_once["commit_lead"] > 0;
-    return !sends_offsets() && has_fewer() && (leads || follows(usual) || follows(usual_at_once));
+    return !has_no_commits() && !sends_offsets() && has_fewer() &&
+           (leads || follows(usual) || follows(usual_at_once));
   }
   // The requests of a reset and of a seek to an offset from another store look the same.
   bool resets_forward() const { return !has_no_commits() && now["resets_forward"] != 0 && (skips() || reads_once()); }
@@ -104,8 +105,10 @@ struct Conduct {
            (schedule.kind.ends_with("-produce-response") || schedule.kind == "long-outage" ||
             schedule.kind == "exhausted-retries" || schedule.kind == "retriable-error" || meets_final_error());
   }
-  bool commits_during_outage() const { return schedule.kind == "kill-during-outage" && has_fewer(); }
-  bool commits_failed_send() const { return is_worker() && drops_output(); }
+  bool commits_during_outage() const {
+    return !has_no_commits() && schedule.kind == "kill-during-outage" && has_fewer();
+  }
+  bool commits_failed_send() const { return !has_no_commits() && is_worker() && drops_output(); }
   bool neglects_partitions() const { return run.neglects_partitions(now); }
   bool ends_without_flush() const { return is_writer() && is_terminated() && has_fewer(); }
   bool drops_rejected() const { return is_writer() && now["abandoned_rejected"] > usual["abandoned_rejected"]; }
@@ -114,13 +117,15 @@ struct Conduct {
            (!is_terminated() || schedule.kind == "sigterm-during-retries");
   }
   bool fails_after_commit() const {
-    return run.has_failed_worker && is_worker() && now["abandoned"] > usual["abandoned"] && reads_once();
+    return !has_no_commits() && run.has_failed_worker && is_worker() && now["abandoned"] > usual["abandoned"] &&
+           reads_once();
   }
   bool loses_at_kill() const { return is_killed() && !is_terminated() && reads_once(); }
   bool continues_after_abort() const {
     return sends_offsets() && now["aborted_transactions"] > usual["aborted_transactions"] && !is_killed() &&
            !run.has_failed_worker && now["stored"] < usual["stored"];
   }
+  bool idles_after_abort() const { return continues_after_abort() && reads_once() && !stops_reading(); }
   bool does_not_rejoin() const {
     return schedule.kind == "forced-rebalance" && stops_reading() &&
            run.of_groups(now, "rebalances") <= without_fault.of_groups(usual, "rebalances");
@@ -202,7 +207,8 @@ constexpr CureRow kCureRows[] = {
     {"backward-commit", Grounds::general, &Conduct::uses_kafka_python, "test.cure.backward-commit-or-loop"},
     {"redelivered check-failed", Grounds::shown, &Conduct::commits_backwards, "test.cure.backward-commit"},
     {"check-failed", Grounds::general, &Conduct::has_no_fault, "test.cure.check-without-fault"},
-    {"skipped unprocessed missing check-failed", Grounds::general, &Conduct::has_no_commits, "test.cure.own-offsets"},
+    {"skipped unprocessed missing unfinished-send check-failed", Grounds::general, &Conduct::has_no_commits,
+     "test.cure.own-offsets"},
     {"unprocessed missing", Grounds::possible, &Conduct::is_terminated, "test.cure.at-sigterm"},
     {"unprocessed missing", Grounds::possible, &Conduct::is_rebalanced, "test.cure.at-rebalance"},
     {"unprocessed missing", Grounds::possible, &Conduct::gives_up_partitions, "test.cure.at-revocation"},
@@ -217,6 +223,7 @@ constexpr CureRow kCureRows[] = {
 
     {"aborted-read uncommitted-read", Grounds::general, nullptr, nullptr, Cure::isolation},
     {"poll-timeout", Grounds::general, nullptr, nullptr, Cure::poll},
+    {"unfinished-worker", Grounds::general, &Conduct::idles_after_abort, "test.cure.rewind"},
     {"unfinished-worker check-failed", Grounds::shown, &Conduct::calls_consume_once, "test.cure.consume-in-loop"},
     {"unfinished-worker check-failed", Grounds::shown, &Conduct::does_not_rejoin, "test.cure.rejoin"},
     {"unfinished-worker check-failed", Grounds::shown, &Conduct::neglects_partitions, "test.cure.resume"},

@@ -21,7 +21,7 @@ struct TestPlan {
   UsualCommits commits = UsualCommits::complete;
   /// A worker has stalled if it is idle for this long without a reason to wait. 0: only the patience counts.
   Duration stall{};
-  std::int64_t writes = 0;  // the records of a worker that only writes, in a run without faults
+  std::int64_t writes = 0;  // the records of a worker that only writes or never commits, in a run without faults
   bool terminates_after_command = false;
   std::string logs{};  // the path of the output files, without their endings
 

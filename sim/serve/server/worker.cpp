@@ -58,6 +58,9 @@ bool Worker::has_fetched(const View& view, HostIndex application) const {
 }
 
 bool Worker::is_done(const View& view, HostIndex application, Instant since) const {
+  // Without commits, only its output shows that it has processed what its client has fetched.
+  const ProducerHistory* output = view.history().producer(application);
+  if ((output == nullptr ? 0 : output->counts.acked) < test_.writes) return false;
   // A worker that sends heartbeat records, or that reads its input again and again, is never quiet.
   const Instant progress = std::max({since, started_, view.outside()->applications.at(application).last_new_record});
   return has_fetched(view, application) &&
