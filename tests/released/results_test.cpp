@@ -180,12 +180,14 @@ TEST_CASE("released: a focused or partial result opens and keeps its mark", "[re
     CHECK(text_of(copy + "/report.html").find(mark) != std::string::npos);
     CHECK(testing::run_cli({"plot", copy, "-o", copy + "/slide.svg"}).code == exit_code::holds);
     CHECK(text_of(copy + "/slide.svg").find(kind) != std::string::npos);
+    CHECK(text_of(copy + "/slide.svg").find("estimated") == std::string::npos);  // these releases had no estimates
     CHECK(testing::run_cli({"state", copy, "--at", "5s"}).code == exit_code::holds);
     CHECK(testing::run_cli({"why", copy, "--seeds", "0"}).code == exit_code::holds);
     CHECK(testing::run_cli({"compare", copy, stored}).code == exit_code::holds);
     // `run` focuses a focused result again, and completes a partial one.
     const auto again = nlohmann::json::parse(testing::run_cli({"run", copy, "--json"}).out);
-    CHECK((again["records"]["checkout"]["sent"] == 240) == (kind == "partial"));
+    CHECK(again["records"]["checkout"]["sent"] == 240);
+    CHECK(again.contains("estimates") == (kind == "focused"));
   }
 }
 

@@ -22,7 +22,7 @@ std::span<const Template> picture_templates() {
       {"picture.order.key", "key {letter}"},
       {"picture.order.key-is", "{letter} is {key}"},
       {"picture.order.keys", "Key {keys}."},
-      {"picture.order.excerpt", "Excerpt: {shown} of {sent:record}."},
+      {"picture.order.excerpt", "Excerpt: {shown} of [{mark}]{sent:record}."},
       {"picture.order.not-stored", "not in the log"},
       {"picture.cause.retry", "The producer retried a batch, and a later batch was stored first."},
       {"picture.cause.second-copy", "A record was sent twice, and its second copy follows later records."},

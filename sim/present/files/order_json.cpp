@@ -223,7 +223,9 @@ class OrderWriter {
         keys.push_back({"picture.order.key-is", {{"letter", letters_[i]}, {"key", "\"" + choice_.keys[i] + "\""}}});
     std::string text = keys.empty() ? "" : say("picture.order.keys", {{"keys", keys}});
     if (choice_.is_complete) return text;
-    return say("picture.order.excerpt", {{"shown", choice_.records.size()}, {"sent", totals_.sent}}) +
+    return say("picture.order.excerpt", {{"shown", choice_.records.size()},
+                                         {"mark", totals_.omitted > 0 ? kEstimateMark : ""},
+                                         {"sent", totals_.sent + totals_.omitted}}) +
            (text.empty() ? "" : " " + text);
   }
 

@@ -140,6 +140,7 @@ constexpr const char* kEstimatedFields[] = {
     "records.*.sent",       "records.*.acked",        "records.*.in_log",          "delivery.*.delivered",
     "delivery.*.processed", "delivery.*.once",        "latency.produce",           "latency.end_to_end",
     "latency.split",        "latency.first_delivery", "latency.time_to_processed", "after_start_up.*.*_ms",
+    "delivery.*.not_meant",
 };
 
 void write_coverage(JsonWriter& json, const Coverage& coverage) {

@@ -11,7 +11,10 @@ namespace {
 
 std::vector<Message> coverage_messages(const Coverage& coverage) {
   constexpr std::size_t kListedPauses = 6;
-  const auto in_whole_seconds = [](Instant at) { return Duration{(at - kStart) / 1s * 1s}; };
+  const auto in_whole_seconds = [](Instant at) {
+    const Duration time = (at - kStart) / 1s * 1s;
+    return time < 1h ? short_duration(time) : clock_text(kStart + time);
+  };
   std::vector<Message> messages;
   if (coverage.stop) {
     Message& line = messages.emplace_back(

@@ -6,6 +6,7 @@
 #include "core/replication/partition.hpp"
 #include "sim/record/recorder/series/series_table.hpp"
 #include "sim/run/progress/lag_sum.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {
@@ -84,7 +85,7 @@ void LagMeter::measure(const View& view, std::size_t number) {
     figures.drained.reset();
     group.partitions = sum.known;
   } else if (lag == 0 && figures.peak_committed_lag > 0 && !figures.drained && sum.known >= group.partitions) {
-    figures.drained = now_;
+    if (view.omitted() == nullptr || !view.omitted()->contains(now_)) figures.drained = now_;  // else it lacks load
   }
 
   if (start_ups_.group(number).completed != kNever)

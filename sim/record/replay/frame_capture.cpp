@@ -17,6 +17,7 @@
 #include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/progress/group_view.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/mirror_state.hpp"
@@ -210,8 +211,9 @@ class FrameCapture {
 
   void add_producer(const Host& host, const ProducerHistory& history) {
     MachineFrame& machine = frame_.machines[host.index];
-    machine.sent = history.counts.sent;
-    machine.acked = history.counts.acked;
+    const std::int64_t omitted = omitted_records(view_, host.index);
+    machine.sent = history.counts.sent + omitted;
+    machine.acked = history.counts.acked + omitted;
     machine.failed = history.counts.failed;
     // Records that ended with their process are neither failed nor waiting.
     machine.waiting = history.outside ? 0 : history.gap.outstanding();

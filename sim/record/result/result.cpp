@@ -209,6 +209,8 @@ class Filler {
   void groups() {
     const FieldReader groups{result_fields::kGroup, {"G", "consumer"}},
         share_groups{result_fields::kGroup, {"share_group", "G", "consumer"}};
+    std::int64_t all_omitted = 0;
+    for (const auto& [host, producer] : view_.history().producers()) all_omitted += omitted_records(view_, host);
     for (const GroupSpec& spec : view_.scenario().consumers) {
       const GroupHistory* history = view_.history().group(spec.name);
       if (history == nullptr) continue;
@@ -224,7 +226,9 @@ class Filler {
         delivery.across_topics += what.first == WorkAct::after_other_topic ? incident.records : 0;
       delivery.is_scripted = spec.prototype.manual;
       add_ledger(verdict_.groups.at(spec.name).ledger, delivery);
-      delivery.set("once", delivery["once"] + omitted_records(view_, view_.group(spec.name)));
+      const std::int64_t omitted = omitted_records(view_, view_.group(spec.name));
+      delivery.set("once", delivery["once"] + omitted);
+      delivery.set("not_meant", delivery["not_meant"] + all_omitted - omitted);
       for (const auto& [tp, meter] : history->gap_by_partition)
         delivery.waited = std::max(delivery.waited, meter.longest(view_.now()));
       if (spec.share()) result_.share_groups.emplace_back(spec.name, share_figures(view_, spec, delivery));

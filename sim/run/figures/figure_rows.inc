@@ -112,7 +112,7 @@ KAFKASIM_FIGURE(processed_once, durability, count, kGroups, "processed exactly o
   .presence = detail, .name = "once", .is_estimated = true)
 KAFKASIM_FIGURE(not_meant, durability, count, kGroups, "not meant for the group",
   "The unprocessed records that the group need not receive, such as aborted ones and those of other topics.",
-  .presence = detail)
+  .presence = detail, .is_estimated = true)
 KAFKASIM_FIGURE(missing_records, durability, count, kGroups, "missing for any reason",
   "The records that the group has not processed and will not process. It is the sum of the reasons below.",
   .presence = if_notable, .name = "missing", .why = Kind::skipped)

@@ -248,7 +248,7 @@ Value producer_throughput(const Asked& asked) {
     const ProducerHistory& history = *asked.view.history().producer(host);
     acked += history.counts.acked + omitted_records(asked.view, host);
     from = std::min(from, history.first_sent);
-    to = std::max(to, history.last_acked);
+    to = std::max({to, history.last_acked, last_omitted(asked.view, host)});
   }
   return per_second(acked, from, to);
 }

@@ -176,8 +176,9 @@ Value member_gap(const Asked& asked) { return member_gap_within(asked, kStart, a
 
 Value group_throughput(const Asked& asked) {
   const GroupHistory& group = of_group(asked);
-  const std::int64_t omitted = omitted_records(asked.view, asked.view.group(asked.subject.group));
-  return per_second(group.delivered + omitted, group.reads_since, group.last_delivery);
+  const GroupId id = asked.view.group(asked.subject.group);
+  return per_second(group.delivered + omitted_records(asked.view, id), group.reads_since,
+                    std::max(group.last_delivery, last_omitted(asked.view, id)));
 }
 
 Value group_throughput_within(const Asked& asked, Instant from, Instant to) {

@@ -21,6 +21,15 @@ std::int64_t count_omitted(const View& view, Client client, std::optional<TopicI
   return total;
 }
 
+template <class Client>
+Instant end_of_omitted(const View& view, Client client) {
+  Instant last = kStart;
+  if (view.omitted() != nullptr)
+    for (const auto& period : view.omitted()->periods)
+      if (period->load.of(client) != nullptr) last = std::min(period->end, omitted_until(view));
+  return last;
+}
+
 }  // namespace
 
 const ClientLoad* ClusterLoad::of(HostIndex producer) const {
@@ -50,5 +59,9 @@ std::int64_t omitted_records(const View& view, HostIndex producer, std::optional
 std::int64_t omitted_records(const View& view, GroupId group, std::optional<TopicId> topic) {
   return count_omitted(view, group, topic);
 }
+
+Instant last_omitted(const View& view, HostIndex producer) { return end_of_omitted(view, producer); }
+
+Instant last_omitted(const View& view, GroupId group) { return end_of_omitted(view, group); }
 
 }  // namespace kafkasim::sim

@@ -62,4 +62,8 @@ Instant omitted_until(const View& view);
 std::int64_t omitted_records(const View& view, HostIndex producer, std::optional<TopicId> topic = {});
 std::int64_t omitted_records(const View& view, GroupId group, std::optional<TopicId> topic = {});
 
+/// The time of a client's last omitted record until now, or kStart.
+Instant last_omitted(const View& view, HostIndex producer);
+Instant last_omitted(const View& view, GroupId group);
+
 }  // namespace kafkasim::sim

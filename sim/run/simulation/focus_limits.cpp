@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "sim/common/util/strings.hpp"
+#include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/recorder.hpp"
@@ -58,6 +59,8 @@ std::string obstacle_in_producer(const Scenario& scenario, const ProducerSpec& p
   if (producer.key.kind == KeySpec::Kind::sequence || producer.topics.size() > 1 ||
       stays_on_partitions(scenario, producer))
     return "the partition of a record of '" + producer.name + "' depends on the number of earlier records";
+  if (other_partitioner(scenario, producer) != nullptr)
+    return "each further key of '" + producer.name + "' can be split over two partitions";
   if (!has_no_tail(producer.value_size) ||
       std::max(producer.value_size.first, producer.value_size.second) > kLargestValue)
     return "'" + producer.name + "' can send a very large record at any time";
@@ -301,6 +304,11 @@ FocusedValue focused_value(const Condition& line) {
     const bool lacks_load = is_listed_in(kMetricsOfLag, term) && (has_time || is_no_peak);
     kind = std::max(kind, lacks_load ? FocusedValue::unknown : focused_metric(term, over_time));
   });
+  // The text of the value has the other side too, which cannot get a mark.
+  for (const Term* bound : {&compiled.test.right, &compiled.test.upper})
+    each_name(*bound, false, [&](const Term& term, bool) {
+      if (focused_metric(term, false) != FocusedValue::measured) kind = FocusedValue::unknown;
+    });
   return kind;
 }
 

@@ -20,7 +20,7 @@ bool is_judged_by_focus(const Scenario& scenario, const std::string& expectation
 bool is_beyond_chance(const Scenario& scenario, const std::string& expectation, const Value& measured);
 /// What a run that has left load out knows of a value. A later kind is less.
 enum class FocusedValue : std::uint8_t { measured, estimated, unknown };
-/// The kind of the left side of a line of `show` or `expect`.
+/// The kind of the value of a line of `show` or `expect`.
 FocusedValue focused_value(const Condition& line);
 /// The thousandths of its time that the busiest member needs for the steady rates. Above 1,000, it falls behind.
 std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& group);

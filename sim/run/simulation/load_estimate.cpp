@@ -30,7 +30,7 @@ bool waits_much_longer(const ClientLoad& first, const ClientLoad& second, Client
 std::int64_t records_at_rate(const World& world, const ProducerDriver& driver, Duration time) {
   if (!world.hosts[driver.host].up() || driver.stopped || driver.traffic.next_at() == kNever) return 0;
   const Ratio rate = world.scenario().producers[driver.spec].rate.per_second;
-  return multiply_divide(time.count(), rate.numerator, rate.denominator) / Duration{1s}.count();
+  return multiply_divide(time / 1s, rate.numerator, rate.denominator);
 }
 
 }  // namespace

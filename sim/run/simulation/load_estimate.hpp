@@ -18,8 +18,8 @@ ClusterLoad load_between(const ClusterLoad& earlier, const ClusterLoad& later);
 /// Whether a client waits much longer in `first` than in `second`, as it does while the last backlog of a fault drains.
 bool has_longer_waits(const ClusterLoad& first, const ClusterLoad& second);
 
-/// The period from now until `end`. The rates give its numbers of records, and `calm` their latencies.
-/// Returns nothing if `calm` has no record of a client that needs one.
+/// The period from now until `end`, which is whole seconds later. The rates give its numbers of records, and `calm`
+/// their latencies. Returns nothing if `calm` has no record of a client that needs one.
 std::optional<OmittedPeriod> estimate_period(const World& world, ClusterLoad calm, Instant end);
 
 void begin_omitted_period(World& world, OmittedPeriod period);

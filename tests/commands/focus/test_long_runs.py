@@ -98,6 +98,7 @@ def stored(folder, file):
         ("records.total.in_log", 0.02),
         ("delivery.g.processed", 0.02),
         ("delivery.g.once", 0.02),
+        ("delivery.g.not_meant", 0.001),  # the records of q
         ("latency.produce.p/1.count", 0.03),
         ("latency.produce.p/1.p50_ms", 0.05),
         ("latency.produce.p/1.p90_ms", 0.05),
@@ -250,6 +251,7 @@ timeline: [{ at: 70s, crash: leader of t-0, for: 5s }]
         "consumers.g={ topics: [t], process: 60ms, config: { auto.commit.interval.ms: 1000 } }",  # commits drift
         "producers.p.key=sequence(1000)",
         "producers.p.burst=600",
+        "producers.other={ topic: t, rate: 10/s, key: uniform(100), client: librdkafka }",  # it hashes keys differently
         "producers.p.count=1000",
         "producers.p.value.size=100KB",  # the log recovery takes long
         "topics.t.config.retention.ms=60000",
@@ -345,6 +347,20 @@ def test_a_timeout_leaves_a_partial_result(scenario, tmp_path):
     kafkasim("report", tmp_path / "out", "-o", tmp_path / "report.html")
     assert "partial" in (tmp_path / "report.html").read_text()
     assert "partial" in kafkasim("run", tmp_path / "out", "--timeout", "100ms", "--quiet", status=4).stderr
+
+
+def test_a_run_that_stops_without_load_has_the_rate_of_its_producer(tmp_path):
+    """The idle time of librdkafka is never skipped, so the timeout ends the run within its one omitted period."""
+    (tmp_path / "day.yaml").write_text("""name: day
+duration: 24h
+topics: { t: {} }
+producers: { p: { topic: t, rate: 50/s, client: librdkafka } }
+consumers: { g: { topics: [t], members: 20, client: librdkafka, config: { auto.offset.reset: earliest } } }
+show: [throughput(p)]
+""")
+    result = answer_of("run", tmp_path / "day.yaml", "--focus", "--timeout", "1s", status=4)
+    assert result["left_out"][-1]["end_s"] == result["partial"]["stopped_at_s"]
+    assert result["shown_values"]["throughput(p)"]["value"] == pytest.approx(50, rel=0.02)
 
 
 def test_state_and_plot_end_where_the_run_stopped(scenario, tmp_path):

@@ -185,7 +185,8 @@ class PanelBuilder {
     const DataLine& data = *line.data;
     const double visible = (x_.high - x_.low) / 200, start_up = start_up_of(line);
     if (start_up > x_.low + visible) add_band({"start-up of the group", Hue::start_up}, {{0, start_up, false, ""}});
-    add_band({is_estimated(row_.shape) ? "estimated" : "load left out", Hue::left_out}, left_out_periods(*line.run));
+    const bool has_estimate = line.run->result["estimates"] && is_estimated(row_.shape);
+    add_band({has_estimate ? "estimated" : "load left out", Hue::left_out}, left_out_periods(*line.run));
     if (shows_outcomes(row_, data))
       for (const FlowData::Outcome& outcome : data.flow->outcomes) {
         ChartBand band = outcome_band(outcome, row_.shape, is_narrow_);

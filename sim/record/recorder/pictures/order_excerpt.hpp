@@ -51,6 +51,7 @@ struct OrderCell {
 /// The counts of the whole run, as the summary has them.
 struct OrderTotals {
   std::int64_t sent = 0, reordered = 0, reordered_by_key = 0, duplicated = 0, lost = 0, failed = 0;
+  std::int64_t omitted = 0;  // by `--focus`; they are not in `sent`
   std::int64_t out_of_key_order = 0, processed_out_of_order = 0, redelivered = 0, split_keys = 0;
 };
 

@@ -9,6 +9,7 @@
 #include "sim/record/recorder/trail/numbered_records.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/progress/log_records.hpp"
+#include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
@@ -278,6 +279,7 @@ OrderChoice OrderRecorder::choose(const View& view, HostIndex producer, const Or
     excerpt.totals = totals;
     const ProducerHistory& sender = *view.history().producer(producer);
     excerpt.totals.sent = sender.may_resend ? source.end : sender.counts.sent;
+    excerpt.totals.omitted = omitted_records(view, producer);
     excerpt.has_one_partition = sender.by_partition.size() == 1;
     if (group >= 0) {
       const GroupHistory& history = view.history().group(GroupId{group});

@@ -51,6 +51,8 @@ export class Plan {
     this.pictureTimes = run.pictures?.steps.map(step => step.t) ?? [];
     this.labels = run.pictures && recordLabels(run.pictures);
     this.excerpts = run.drawings?.order ?? [];
+    /** After this time, the totals of a producer include records that `--focus` has left out. */
+    this.estimatesFrom = run.estimated_periods?.[0][0] ?? Infinity;
     this.knows = options.knows || (() => true);
     this.pickable = Boolean(options.onPick);
     this.isLow = Boolean(options.isLow);

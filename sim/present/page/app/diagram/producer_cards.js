@@ -25,9 +25,10 @@ function linesOf(scene, producer) {
     failed && { count: failed, text: "failed", colour: "red", fact: "failed" },
     scene.isBacklog(waiting, links) && { count: waiting, text: "waiting", colour: "in-producer", fact: "waiting" },
   ];
+  const mark = scene.frame.t > scene.plan.estimatesFrom ? " (estimate)" : "";
   return [
-    !problems.some(Boolean) && { count: sent, text: "produced", fact: "sent" },
-    { count: acked, text: producer.acks === "0" ? "counted as sent" : "acknowledged", fact: "acked" },
+    !problems.some(Boolean) && { count: sent, text: `produced${mark}`, fact: "sent" },
+    { count: acked, text: (producer.acks === "0" ? "counted as sent" : "acknowledged") + mark, fact: "acked" },
     ...problems,
     rejectionSpan(links) || scene.usesOldLeader(links.filter(link => link.state !== "idle"))
       && { text: "sends to the old leader", short: "uses old leader", size: 14, colour: "red", bold: true },
