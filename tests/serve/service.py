@@ -97,6 +97,28 @@ def forgetful_relay():
         producer.flush()
 
 
+def pausing_relay():
+    """It has no group, and pauses before it sends rejected records again. Its client fetches the rest meanwhile."""
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
+    producer = Producer(SERVERS | {"enable.idempotence": True})
+    failed = []
+
+    def send(values):
+        for value in values:
+            producer.produce("invoices", value, on_delivery=lambda error, _, own=value: error and failed.append(own))
+        producer.flush()
+
+    consumer = Consumer(SERVERS | {"group.id": "unused", "enable.auto.commit": False})
+    partitions = consumer.list_topics("orders").topics["orders"].partitions
+    consumer.assign([TopicPartition("orders", number, 0) for number in partitions])
+    while True:
+        send([record.value() for record in consumer.consume(20, 0.05) if not record.error()])
+        while failed:
+            time.sleep(5)
+            again, failed[:] = list(failed), []
+            send(again)
+
+
 def bulk_loader():
     """It loads 23 records at once. When its partitions are revoked, it loads or `discards` the rest, and commits."""
     group = {"group.id": "g", "auto.offset.reset": "earliest", "enable.auto.commit": False}

@@ -29,6 +29,7 @@ SERVICES = [
     ("sink", "kill-before-commit", [], "not_tested", set()),
     ("relay", "kill-before-commit", [], "ok", set()),
     ("forgetful_relay", "kill-during-work", [], "warning", {("redelivered", False)}),
+    ("pausing_relay", "rejected-records", [], "ok", set()),
     ("relay", "kill-before-commit", ["--unique-records"], "bug", {("redelivered", True)}),
     ("relay", "rejected-records", [], "reported", set()),
     ("bulk_loader discards", "graceful-rebalance", [], "bug", {("unprocessed", True)}),

@@ -5,7 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/commands/apptest/cure_choice.hpp"
 #include "sim/commands/apptest/cures.hpp"
+#include "sim/commands/apptest/outputs.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 #include "tests/support/catch.hpp"
 
@@ -127,6 +129,17 @@ TEST_CASE("a worker without commits gets no cure for a commit or a reset", "[app
   const Causes causes = relay.finding("kill-during-work").causes;
   CHECK(causes.shown.empty());
   CHECK(causes.general == say("test.cure.own-offsets"));
+}
+
+TEST_CASE("a worker that goes on after an abort and then idles gets the cure for the abort", "[apptest]") {
+  Relay relay;
+  relay.set_always("committed_transactions", 10);
+  relay.set_always("commits_in_transactions", 1);
+  relay.worker().set("aborted_transactions", 18);
+  relay.worker().set("stored", 60);
+  const Output output = whole_output(0, relay.run, relay.baseline);
+  const Schedule schedule{"rejected-records", "rejected-records"};
+  CHECK(causes_of("unfinished-worker", output, schedule, relay.run, relay.baseline).general == say("test.cure.rewind"));
 }
 
 TEST_CASE("the cure for the loop of kafka-python also says when to commit", "[apptest]") {
