@@ -171,12 +171,13 @@ _kafkasim() {
     plot)
       options="
         --out --plot --metric --variant --client --from --to --layout --size --title --set --vary --fault --seed
-        --help"
+        --focus --help"
       with_value="
         --out -o --plot --metric --variant --client --from --to --layout --size --title --set --vary --fault --seed" ;;
     report)
       options="
-        --out --live --serve --port --what-if --variant --set --vary --fault --seed --max-events --timeout --help"
+        --out --live --serve --port --what-if --variant --set --vary --fault --seed --focus --max-events --timeout
+        --help"
       with_value="
         --out -o --port --variant --set --vary --fault --seed --max-events --timeout" ;;
     compare)
@@ -225,7 +226,7 @@ _kafkasim() {
         --help" ;;
     playground)
       options="
-        --port --what-if --variant --set --vary --fault --seed --max-events --timeout --help"
+        --port --what-if --variant --set --vary --fault --seed --focus --max-events --timeout --help"
       with_value="
         --port --variant --set --vary --fault --seed --max-events --timeout" ;;
     help)
