@@ -8,7 +8,8 @@ CONSUMER_SETTINGS = ["auto.offset.reset: earliest", "group.protocol: consumer", 
                      "max.poll.interval.ms: 60000"]
 FAULTS = ["crash: leader of t-0", "shutdown: leader of t-0", "freeze: leader of t-0", "freeze: followers of t-0",
           "isolate: leader of t-0", "isolate: leader of t-0, except: clients", "crash: coordinator of g",
-          "crash: g/1", "freeze: g/1", "shutdown: g/1", "slow: g/1, process: {slow}us", "isolate: p", "crash: controller"]
+          "crash: g/1", "freeze: g/1", "shutdown: g/1", "slow: g/1, process: {slow}us", "isolate: p",
+          "crash: controller"]
 # Keys of the producer and of the group with which the healthy time matters.
 UNSTEADY = [("burst: 1200, ", ""), ("value.size: 100KB, ", ""), ("count: 3000, ", ""), ("", "commit: none, "),
             ("", "poll.every: 30s, "), ("", "start: 200s, ")]
