@@ -266,7 +266,7 @@ Instant GroupWaits::oldest_in_producers(const View& view, const std::vector<Unan
   if (group.began.empty() || partitions_.empty()) return oldest;
   const TopicId lowest = partitions_.front().id.topic, highest = partitions_.back().id.topic;
   auto at = std::partition_point(records.begin(), records.end(),
-                                 [lowest](const UnansweredRecords& one) { return one.partition.topic < lowest; });
+                                 [lowest](const UnansweredRecords& entry) { return entry.partition.topic < lowest; });
   for (; at != records.end() && at->partition.topic <= highest; ++at) {
     const UnansweredRecords& waiting = *at;
     const Partition* partition = waiting.sent < oldest ? find(waiting.partition) : nullptr;

@@ -36,9 +36,9 @@ std::int64_t records_at_rate(const World& world, const ProducerDriver& driver, D
 }  // namespace
 
 ClusterLoad load_so_far(const World& world) {
-  ClusterLoad all;
+  ClusterLoad cluster;
   for (const auto& [host, producer] : world.history.producers()) {
-    ClientLoad& load = all.producers[host];
+    ClientLoad& load = cluster.producers[host];
     load.records = producer.counts.acked;
     load.latencies.push_back(producer.latency);
     if (const auto split = world.splits.producers().find(host); split != world.splits.producers().end())
@@ -46,11 +46,11 @@ ClusterLoad load_so_far(const World& world) {
   }
   for (std::size_t i = 0; i < world.scenario().consumers.size(); ++i) {
     const GroupHistory& group = world.history.group(group_with_index(i));
-    all.groups.push_back(
+    cluster.groups.push_back(
         {.latencies = {group.end_to_end, group.first_delivery.histogram(), group.time_to_processed.histogram()},
          .lag = lag_sum(View{world}, group_with_index(i), LagKind::unprocessed).value_or(0)});
   }
-  return all;
+  return cluster;
 }
 
 ClusterLoad load_between(const ClusterLoad& earlier, const ClusterLoad& later) {
@@ -95,11 +95,11 @@ std::optional<OmittedPeriod> estimate_period(const World& world, ClusterLoad cal
 
 // Copies of a run share the estimate, so each change makes a new one.
 void begin_omitted_period(World& world, OmittedPeriod period) {
-  OmittedLoad all = world.omitted ? *world.omitted : OmittedLoad{};
-  INVARIANT(!all.is_open, "the last omitted period has ended");
-  all.periods.push_back(std::make_shared<const OmittedPeriod>(std::move(period)));
-  all.is_open = true;
-  world.omitted = std::make_shared<const OmittedLoad>(std::move(all));
+  OmittedLoad omitted = world.omitted ? *world.omitted : OmittedLoad{};
+  INVARIANT(!omitted.is_open, "the last omitted period has ended");
+  omitted.periods.push_back(std::make_shared<const OmittedPeriod>(std::move(period)));
+  omitted.is_open = true;
+  world.omitted = std::make_shared<const OmittedLoad>(std::move(omitted));
 }
 
 void end_omitted_period(World& world) {

@@ -115,8 +115,8 @@ const std::vector<const Envelope*>& WaitReader::envelopes() {
 
 // A response belongs to an older request than any that the server has not answered.
 const Envelope* WaitReader::oldest_envelope(ConnectionId id) {
-  if (const std::vector<const Envelope*>& all = envelopes(); oldest_envelopes_.empty())
-    for (const Envelope* envelope : all)
+  if (const std::vector<const Envelope*>& in_transit = envelopes(); oldest_envelopes_.empty())
+    for (const Envelope* envelope : in_transit)
       if (const Envelope*& oldest = oldest_envelopes_[envelope->connection];
           oldest == nullptr ||
           std::pair{envelope->to_server, envelope->sequence} < std::pair{oldest->to_server, oldest->sequence})

@@ -36,7 +36,8 @@ struct Relay {
   ObservedApplication& worker() { return run.applications.front(); }
   ObservedGroup& group() { return run.groups.front(); }
   void set_always(ObservedApplication::Key figure, std::int64_t value) {
-    for (Observed* each : {&run, &baseline.first, &baseline.second}) each->applications.front().set(figure, value);
+    for (Observed* observed : {&run, &baseline.first, &baseline.second})
+      observed->applications.front().set(figure, value);
   }
   void write_again(std::int64_t copies) {
     worker().set("stored", 200 + copies);
