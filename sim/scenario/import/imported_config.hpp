@@ -106,6 +106,7 @@ struct ImportedClient {
   std::string commit;                     // the value of the scenario key `commit`; empty if not specified
   int instances = 1;                      // the producer's instances or the group's members
   bool has_counted_instances = false;     // a tool, the group's leader or a deployment shows all `instances`
+  std::string binding_handler;            // a value for `on.failure` that only a comment shows
   std::string dead_letter_topic;          // of `on.failure`; it is added if no file creates it
   std::vector<std::vector<std::string>> member_topics;  // by member, if they differ in any way; empty: all `topics`
   std::vector<std::pair<std::string, int>> assigned;    // the partitions of assign(); `topics` has their topics

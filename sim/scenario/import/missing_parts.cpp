@@ -136,6 +136,10 @@ class PartCompleter {
     for (const ImportedClient& client : imported_.consumers) {
       if (client.keys.contains("pattern")) add_topic_of_pattern(client.keys.at("pattern"));
       if (!client.dead_letter_topic.empty()) add_topic(client.dead_letter_topic, false);
+      if (!client.binding_handler.empty())
+        remark("The function of a Spring Cloud Stream binding is assumed not to throw. If it does, add this to " +
+               (client.name.empty() ? "the group" : "the group " + client.name) +
+               ", with your share of such records: on.failure: " + client.binding_handler);
     }
     if (imported_.topics.size() > created)
       remark(std::string{"A topic that no file creates has the default partitions, replicas and settings of "} +

@@ -257,9 +257,8 @@ class ApplicationReader {
         omit("it turns a producer's transactions on or off; import it with --profile");
         continue;
       }
-      if (client.dead_letter_topic != other.dead_letter_topic ||
-          client.keys.contains("on.failure/retries") != other.keys.contains("on.failure/retries")) {
-        omit("it changes a dead letter topic, or turns retries on or off; import it with --profile");
+      if (client.binding_handler != other.binding_handler) {
+        omit("it changes the retries or the dead letter topic of a binding; import it with --profile");
         continue;
       }
       ImportedProfile changes = profile_difference(client, other, section, imported_.release.number);

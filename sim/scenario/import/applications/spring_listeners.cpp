@@ -29,19 +29,16 @@ void add_binding_retries(ImportedClient& consumer, const BindingRetries& retries
   const std::string& topic = retries.dead_letter_topic;
   // The exception then reaches the container.
   if (!is_retried && topic.empty()) return add_default_error_handler(consumer, retries.takes_batches, imported);
-  consumer.keys["on.failure/fail"] = kExampleFailures;
-  consumer.keys["on.failure/then"] = topic.empty() ? "skip" : "dead_letter(" + topic + ")";
+  std::string keys = std::string{"fail: "} + kExampleFailures;
   if (is_retried) {
     const int first_ms = std::min(retries.first_backoff_ms, retries.longest_backoff_ms);
-    consumer.keys.insert({{"on.failure/retries", std::to_string(retries.attempts - 1)},
-                          {"on.failure/backoff", std::to_string(first_ms) + "ms"},
-                          {"on.failure/backoff.max", std::to_string(retries.longest_backoff_ms) + "ms"}});
+    keys += ", retries: " + std::to_string(retries.attempts - 1) + ", backoff: " + std::to_string(first_ms) +
+            "ms, backoff.max: " + std::to_string(retries.longest_backoff_ms) + "ms";
   }
-  imported.remark(
-      "on.failure has the retries of a Spring Cloud Stream binding. If your code has another handler, change it. If "
-      "the function never throws, remove on.failure.");
+  keys += ", then: " + (topic.empty() ? "skip" : "dead_letter(" + topic + ")");
+  consumer.binding_handler = "{ " + keys + " }";
   if (retries.takes_batches)
-    imported.remark("In batch mode, an exception fails the whole batch. In the scenario, it fails a record.");
+    imported.remark("In batch mode, an exception fails the whole batch. With on.failure, it fails a record.");
 }
 
 void add_start_commit(ImportedClient& consumer) {

@@ -1,6 +1,7 @@
 """Imports logged assignments, tables of members, code, calls of Helm and variables. The program must be on the PATH."""
 
 import functools
+import re
 import subprocess
 
 import pytest
@@ -29,6 +30,7 @@ SHARED = {"consumers/g/share": True, "consumers/g/config": None}
 NEW_PROTOCOL = {"consumers/g/config": {"group.protocol": "consumer"}}
 JOINED = "Successfully joined group with generation Generation{generationId=2, memberId='c-1-a', protocol='%s'}"
 LISTENER = "INFO 1 --- [r#0-0-C-1] KafkaMessageListenerContainer : g: partitions assigned: [t-3]"
+BINDER = f"INFO [container-0-C-1] {ADDED}t-3"
 # The defaults of DefaultErrorHandler, and of ConsumerProperties in Spring Cloud Stream.
 HANDLER = {"fail": "0.1%", "retries": 9, "backoff": "0s", "then": "skip"}
 BINDING = {"fail": "0.1%", "retries": 2, "backoff": "1000ms", "backoff.max": "10000ms", "then": "skip"}
@@ -107,7 +109,7 @@ LOGS = {
     "Spring's container beside its file": (
         fenced("spring.kafka.consumer.group-id=g\nspring.kafka.listener.ack-mode=record", LISTENER),
         {"consumers/g/commit": "sync.record", "consumers/g/config": None}, set()),
-    "Spring's binder": (f"INFO [container-0-C-1] {ADDED}t-3", {"consumers/g/on.failure": BINDING}, set()),
+    "Spring's binder": (BINDER, {"consumers/g/on.failure": None}, set()),
     "no container": (f"{ADDED}t-3", {"consumers/g/commit": None, "consumers/g/on.failure": None}, set()),
     "share consumer": (f"{SHARE}Subscribed to topics: t", SHARED | {"consumers/g/topics": ["t"]}, set()),
     "share consumer's assignment": (f"{SHARE}Reconciling assignment with local epoch 1{CHANGES}", FOUR | SHARED, set()),
@@ -258,23 +260,37 @@ def binding(*properties):
 
 
 DEAD_LETTERS = "kafka.*.consumer.enable-dlq=true"
+# The text, on.failure in the scenario, and on.failure in a comment.
+HANDLERS = {
+    "the defaults": (binding(), None, BINDING),
+    "a log": (BINDER, None, BINDING),
+    "its own retries": (
+        binding("*.consumer.max-attempts=5", "default.consumer.back-off-initial-interval=70"),
+        None, BINDING | {"retries": 4, "backoff": "70ms"}),
+    "a low limit of the backoff": (
+        binding("*.consumer.back-off-max-interval=70"), None, BINDING | {"backoff": "70ms", "backoff.max": "70ms"}),
+    "one attempt": (binding("*.consumer.max-attempts=1"), HANDLER, None),
+    "batches": (binding("*.consumer.batch-mode=true"), HANDLER, None),
+    "dead letters": (binding(DEAD_LETTERS), None, BINDING | {"then": "dead_letter(error.t.g)"}),
+    "dead letters at once": (
+        binding(DEAD_LETTERS, "kafka.*.consumer.dlq-name=u", "*.consumer.max-attempts=1"),
+        None, {"fail": "0.1%", "then": "dead_letter(u)"}),
+}
 BINDINGS = {
-    f"binding with {name}": (binding(*properties), {"consumers/g/on.failure": failure}, set())
-    for name, (properties, failure) in {
-        "the defaults": ([], BINDING),
-        "its own retries": (
-            ["*.consumer.max-attempts=5", "default.consumer.back-off-initial-interval=70"],
-            BINDING | {"retries": 4, "backoff": "70ms"}),
-        "a low limit of the backoff": (
-            ["*.consumer.back-off-max-interval=70"], BINDING | {"backoff": "70ms", "backoff.max": "70ms"}),
-        "one attempt": (["*.consumer.max-attempts=1"], HANDLER),
-        "batches": (["*.consumer.batch-mode=true"], HANDLER),
-        "dead letters": ([DEAD_LETTERS], BINDING | {"then": "dead_letter(error.t.g)"}),
-        "dead letters at once": (
-            [DEAD_LETTERS, "kafka.*.consumer.dlq-name=u", "*.consumer.max-attempts=1"],
-            {"fail": "0.1%", "then": "dead_letter(u)"}),
-    }.items()}
+    f"binding with {name}": (text, {"consumers/g/on.failure": key}, set()) for name, (text, key, _) in HANDLERS.items()}
 CASES = LOGS | TABLES | CODE | COMMANDS | VARIABLES | BINDINGS
+
+
+@pytest.mark.parametrize("name", HANDLERS)
+def test_a_comment_has_the_retries_of_a_binding(tmp_path, name):
+    text, _, expected = HANDLERS[name]
+    made = run_import(text).stdout
+    comments = " ".join(line[2:] for line in made.splitlines() if line.startswith("#"))
+    found = re.findall(r"on\.failure: (\{.*?\})", comments)
+    assert [yaml.safe_load(it) for it in found] == ([expected] if expected else [])
+    for value in found:
+        (tmp_path / "made.yaml").write_text(made.replace("    process:", f"    on.failure: {value}\n    process:"))
+        subprocess.run(["kafkasim", "run", tmp_path / "made.yaml", "--quiet", "--set", "duration=1s"], check=True)
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -380,6 +396,6 @@ def test_a_profile_changes_the_retries_of_a_binding(tmp_path):
     for name, text in files.items():
         (tmp_path / name).write_text(text)
     done = subprocess.run(["kafkasim", "import", *files], cwd=tmp_path, capture_output=True, text=True, check=True)
-    variants = yaml.safe_load(done.stdout)["variants"]
-    assert variants == {"default": {}, "patient": {"consumers.g.on.failure": {"retries": 4}}}
-    assert "profile careful" in done.stderr
+    assert "variants" not in yaml.safe_load(done.stdout)
+    assert re.findall(r"retries: (\d+)", done.stdout) == ["2"]
+    assert set(re.findall(r"profile (careful|patient)", done.stderr)) == {"careful", "patient"}
