@@ -10,6 +10,7 @@ namespace {
 // The two figures of which a GroupWait is the longer one.
 struct WaitFigures {
   FigureValue record, gap;
+  Duration printed_gap{};  // as in the table of `run`, even if it belongs to the start-up
 
   const FigureValue& longer() const { return gap.amount > record.amount ? gap : record; }
 };
@@ -21,6 +22,7 @@ WaitFigures wait_figures(const Result& result, const std::string& group) {
   const StartUpFigures* later = find_figures(result.start_ups, group);
   if (delivery == nullptr || later == nullptr) return figures;
   if (delivery->share) figures.record.role = figures.gap.role = ClientRole::share_group;
+  figures.printed_gap = delivery->waited;
   if (!is_start_up_wait(result, group, delivery->waited)) figures.gap.amount = delivery->waited.count();
   figures.record.amount = later->time_to_processed.max.count();
   return figures;
@@ -33,7 +35,7 @@ GroupWait group_wait(const Result& before, const std::string& original, const Re
   return {group,
           Duration{from.longer().amount},
           Duration{figure.amount},
-          {figure, (&figure == &to.gap ? from.gap : from.record).amount}};
+          {figure, &figure == &to.gap ? from.printed_gap.count() : from.record.amount}};
 }
 
 // The longest write outage of the producers whose records did not all reach the log. No figure of a group shows that
