@@ -80,10 +80,11 @@ void write_remedy(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
 void write_figure(JsonWriter& json, const std::optional<FigureValue>& figure) {
   if (!figure) return void(json.key("figure").null());
   const FigureRow& row = row_of(figure->figure);
+  const std::string number = row.is_time() ? seconds_text(Duration{figure->amount}) : std::to_string(figure->amount);
   json.key("figure").record(
       {{"metric", figure_call(row.figure, figure->client)},
        {"label", row.label},
-       {"value", JsonText{row.is_time() ? seconds_text(Duration{figure->amount}) : std::to_string(figure->amount)}}});
+       {"value", figure->amount == kNotRecovered ? JsonScalar{kNotRecoveredText} : JsonScalar{JsonText{number}}}});
 }
 
 std::string answer_json(const Answer& answer) {
