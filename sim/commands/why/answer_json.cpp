@@ -14,7 +14,9 @@ constexpr const char* kOutcomes[] = {"saves",     "sometimes",  "no_help", "othe
                                      "postponed", "unfinished", "refused", "in_force"};
 
 void write_amount(JsonWriter& json, const char* key, SymptomKind kind, std::int64_t amount) {
-  if (is_time(kind))
+  if (amount == kNotRecovered)
+    json.field(key, kNotRecoveredText);
+  else if (is_time(kind))
     json.key(key).raw(seconds_text(Duration{amount}));
   else
     json.field(key, amount);
