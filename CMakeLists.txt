@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 4.4)
 include(sim/cmake/choose_compiler.cmake)
-project(kafkasim VERSION 0.8.0 LANGUAGES CXX
+project(kafkasim VERSION 1.0.0 LANGUAGES CXX
         DESCRIPTION "Deterministic discrete-event simulator of an Apache Kafka cluster")
 
 option(KAFKASIM_WERROR "Enable compiler warnings and treat them as errors" OFF)
