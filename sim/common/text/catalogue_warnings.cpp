@@ -134,6 +134,7 @@ constexpr Template kWarningTemplates[] = {
     {"warning.advice.top-level",
      "for the rest of the run, use the top-level 'expect' with the scope 'after TIME'; for the time before the entry, "
      "write 'before TIME'"},
+    {"warning.advice.no-scope", "remove the scope"},
     {"warning.advice.range",
      "for the whole run, remove the scope; for a part of it, write 'during ID' or 'from TIME to TIME'"},
     {"warning.advice.each-record", "to check each record, write '{form}'; for a part of the run, use 'during ID'"},

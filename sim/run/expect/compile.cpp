@@ -101,6 +101,56 @@ std::string whole_run_problem(const Term& figure) {
          (other.empty() ? "" : ", or use the metric " + std::string{other});
 }
 
+// Whether a member can go on without an output for a record. Only the first time of that in a partition is recorded.
+bool passes_records(const MemberSpec& member) {
+  const OnRecordFailure then = member.failure.then;
+  const bool stays = then == OnRecordFailure::retry || then == OnRecordFailure::crash || then == OnRecordFailure::close;
+  return (member.failure.given && !stays) || member.deduplicate != Deduplicate::none;
+}
+
+bool passes_inputs(const Scenario& scenario, const std::string& pipeline) {
+  for (const GroupSpec& group : scenario.consumers)
+    for (const MemberSpec& member : group.members)
+      if (member.pipeline.name == pipeline)
+        return std::any_of(group.members.begin(), group.members.end(), passes_records);
+  return false;
+}
+
+// Whether the metric has no value for a part of the run.
+bool needs_whole_run(const Scenario& scenario, const BoundName& metric) {
+  const Name& row = *metric.name;
+  if (row.name == "effects") return metric.subject.word == "missing" && passes_inputs(scenario, metric.subject.process);
+  const bool is_latency_part = row.name == "latency" && metric.subject.number;
+  return row.measure == Measure::statistic && (row.within == nullptr || is_latency_part);
+}
+
+// Why the line would ignore its time scope, which is a part of the run. Empty if it would not.
+std::string scope_problem(const Scenario& scenario, const Test& test) {
+  bool has_state = false;
+  each_name(test, false, [&](const Term& node, bool in_function) {
+    has_state = has_state || (!in_function && node.name.name->measure == Measure::state);
+  });
+  std::string problem;
+  each_name(test, false, [&](const Term& node, bool in_function) {
+    const bool is_statistic = node.name.name->measure == Measure::statistic;
+    if (needs_whole_run(scenario, node.name))
+      problem = node.key + " has no value for a part of the run; remove the time scope" +
+                (is_statistic ? ", or check the run up to a time with 'expect' in the timeline" : "");
+    else if (is_statistic && (has_state || in_function))
+      problem = "the time scope cannot limit the statistic " + node.key +
+                (in_function ? " inside a function" : " beside a state") + "; check it in a line of its own";
+  });
+  return problem;
+}
+
+// The first call of time() or elapsed(), which take no time scope. Null without one.
+const Term* unscoped_function(const Term& term) {
+  if (term.function == "time" || term.function == "elapsed") return &term;
+  for (const Term& child : term.children)
+    if (const Term* found = unscoped_function(child)) return found;
+  return nullptr;
+}
+
 class Compiler {
  public:
   /// `shown`: a value is wanted, no condition. `sampled`: it is evaluated during the run.
@@ -121,12 +171,8 @@ class Compiler {
             throw Mistake{{line.comparison.left.column, whole_run_problem(node)}};
           result.domains |= node.name.name->domains;
           result.final = result.final || node.name.name->measure == Measure::final;
-          const bool part = node.name.name->name == "latency" && node.name.subject.number;  // of the way, kept as a sum
-          if (part_of_run(line.scope.kind) && node.name.name->measure == Measure::statistic &&
-              (part || node.name.name->within == nullptr))
-            warnings_.push_back({line.comparison.left.column,
-                                 node.key + " is measured only over the whole run, not over a part of it"});
         });
+    if (part_of_run(line.scope.kind)) check_scope(result.test, line.comparison.left.column);
     return result;
   }
 
@@ -135,6 +181,20 @@ class Compiler {
     return kind == TimeScope::Kind::at_instant || kind == TimeScope::Kind::at_entry ||
            kind == TimeScope::Kind::before || kind == TimeScope::Kind::after || kind == TimeScope::Kind::during ||
            kind == TimeScope::Kind::from_to;
+  }
+
+  // For a line that would pass without checking what it says. A stored scenario of 0.8.0 or earlier still runs.
+  void reject(std::size_t column, std::string problem) {
+    if (!scenario_.passes_missed_harms) throw Mistake{{column, std::move(problem)}};
+    warnings_.push_back({column, std::move(problem)});
+  }
+
+  void check_scope(const Test& test, std::size_t column) {
+    if (std::string problem = scope_problem(scenario_, test); !problem.empty()) reject(column, std::move(problem));
+    for (const Term* side : {&test.left, &test.right, &test.upper})
+      if (const Term* call = unscoped_function(*side))
+        reject(column, call->function + "() takes no time scope; remove it, and start at an entry with "
+                                        "elapsed(ID, CONDITION)");
   }
 
   EntryInstant entry(std::string id, std::optional<Instant> time = {}) const {
@@ -191,9 +251,9 @@ class Compiler {
     bool asks = false;
     each_name(made, false, [&asks](const Term&, bool) { asks = true; });
     if (!asks)
-      warnings_.push_back({from.left.column,
-                           "the condition contains no metric, so its result never changes; a metric needs parentheses, "
-                           "such as lag(billing)"});
+      reject(from.left.column,
+             "the condition contains no metric, so its result never changes; a metric needs parentheses, such as "
+             "lag(billing)");
     if (asks && watched && !varies(made.left))
       throw Mistake{{from.left.column,
                      "'unchanged after' needs a state or a counter on the left; this side has one value for the "
@@ -214,7 +274,7 @@ class Compiler {
       return;
     std::string detected;
     for (const std::string_view one : kDetectedAnomalies) detected += (detected.empty() ? "" : ", ") + std::string{one};
-    warnings_.push_back({column, "the anomaly " + id + " is not detected, so its count is always 0; use " + detected});
+    reject(column, "the anomaly " + id + " is not detected, so its count is always 0; use " + detected);
   }
 
   Term node(const Expression& from) {

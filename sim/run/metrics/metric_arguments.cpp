@@ -5,6 +5,7 @@
 #include "core/base/error_names.hpp"
 #include "sim/common/text/renamed.hpp"
 #include "sim/common/util/strings.hpp"
+#include "sim/run/check/verdict.hpp"
 #include "sim/run/history/latency_split.hpp"
 #include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/metrics/metric_table.hpp"
@@ -321,7 +322,7 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
   if (asks({"exception"})) words = exception_names();
   if (asks({"step"}))
     for (std::size_t i = 0; i < kPauseParts; ++i) words.emplace_back(name(static_cast<PausePart>(i)));
-  if (asks({"anomaly"})) words.assign(std::begin(kAnomalies), std::end(kAnomalies));
+  if (asks({"anomaly"})) words.assign(std::begin(kDetectedAnomalies), std::end(kDetectedAnomalies));
   if (asks({"effect"})) words = {"once", "twice", "missing"};
   if (asks({"pipeline"}))
     for (const ProducerSpec& producer : scenario.producers)

@@ -458,8 +458,7 @@ constexpr Name kClientsNames[] = {
      believes},
     {"anomalies", "anomaly", Measure::final, Dimension::count, domain::producers | domain::consumers,
      "The number of anomalies of one type, by its Jepsen name. The detected types are lost-write, duplicate, "
-     "nonmonotonic-send, poll-skip, nonmonotonic-poll, aborted-read and inconsistent-offsets. Other Jepsen names "
-     "give a warning and the value 0.",
+     "nonmonotonic-send, poll-skip, nonmonotonic-poll, aborted-read and inconsistent-offsets.",
      anomalies, anomaly_dates},
 };
 

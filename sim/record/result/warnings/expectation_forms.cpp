@@ -146,9 +146,12 @@ std::optional<MisleadingForm> statistic_over_time(const Scenario& scenario, cons
   const Message problem{"warning.form.statistic", {{"metric", left.key}, {"scope", parts.scope.substr(1)}}};
   // A statistic that is beyond its bound shows that some value was, so a true line with `ever` misses nothing.
   const bool is_ever = scope == TimeScope::Kind::ever;
-  if (const Dimension dimension = left.name.name->dimension;
-      dimension == Dimension::rate || dimension == Dimension::share)
-    return MisleadingForm{{line.place, problem, {"warning.advice.range"}}, is_ever ? line.text : ""};
+  if (const Name& metric = *left.name.name; metric.dimension == Dimension::rate ||
+                                            metric.dimension == Dimension::share ||
+                                            metric.dimension == Dimension::word || metric.name.ends_with("_per_s"))
+    return MisleadingForm{
+        {line.place, problem, {metric.within != nullptr ? "warning.advice.range" : "warning.advice.no-scope"}},
+        is_ever ? line.text : ""};
   // A maximum or a sum has its highest value at the end of the run, so its scope is harmless.
   const std::string& word = left.name.subject.word;
   if (!left.name.name->signature.ends_with("statistic") || word == "max" || word == "min") return std::nullopt;
@@ -158,6 +161,16 @@ std::optional<MisleadingForm> statistic_over_time(const Scenario& scenario, cons
                     is_above == (scope == TimeScope::Kind::always) ? "min" : "max");
   const RunWarning warning = advised(scenario, line.place, problem, "warning.advice.each-record", form);
   return MisleadingForm{warning, is_ever ? line.text : warning.suggestion};
+}
+
+std::optional<MisleadingForm> keyless_records(const Scenario& scenario, const CompiledLine& line) {
+  const Term& left = line.test.left;
+  if (left.kind != Expression::Kind::name || !lacks_keys(scenario, left.name)) return std::nullopt;
+  const std::string& group = left.name.subject.group;
+  const ConditionParts parts = parts_of_condition(line.text);
+  const std::string keyless = group.empty() ? "reordered()" : "out_of_order(" + group + ", producer)";
+  return MisleadingForm{advised(scenario, line.place, {"warning.form.no-keys", {{"metric", left.key}}},
+                                "warning.advice.keys", keyless + parts.bound + parts.scope)};
 }
 
 // `always` in an entry reads like "from then on", but it covers the time before the entry.
@@ -170,26 +183,13 @@ std::optional<MisleadingForm> early_check(const Scenario& scenario, const Compil
       {line.place, {"warning.form.until-entry", {{"text", line.text}}}, {"warning.advice.top-level"}}, line.text};
 }
 
-std::shared_ptr<const CompiledLine> compiled_form(const Scenario& scenario, const ExpectLine& line) {
-  std::vector<Diagnostic> unused;
-  return compile_condition(line.text, line.place, scenario, unused, false).line();
-}
-
 void warn_of_form(const Scenario& scenario, const ExpectLine& written, const Entry* entry,
                   std::vector<RunWarning>& warnings) {
   for (const std::vector<ExpectLine>& alternative : written.any)
     for (const ExpectLine& part : alternative) warn_of_form(scenario, part, entry, warnings);
-  const auto line = written.any.empty() ? compiled_form(scenario, written) : nullptr;
-  if (!line) return;
+  if (!written.any.empty()) return;
   if (std::optional<MisleadingForm> form = misleading_form(scenario, written, entry))
     warnings.push_back(std::move(form->warning));
-  const Term& left = line->test.left;
-  if (left.kind != Expression::Kind::name || !lacks_keys(scenario, left.name)) return;
-  const std::string& group = left.name.subject.group;
-  const ConditionParts parts = parts_of_condition(written.text);
-  const std::string keyless = group.empty() ? "reordered()" : "out_of_order(" + group + ", producer)";
-  warnings.push_back(advised(scenario, written.place, {"warning.form.no-keys", {{"metric", left.key}}},
-                             "warning.advice.keys", keyless + parts.bound + parts.scope));
 }
 
 }  // namespace
@@ -217,9 +217,11 @@ ConditionParts parts_of_condition(const std::string& text) {
 }
 
 std::optional<MisleadingForm> misleading_form(const Scenario& scenario, const ExpectLine& line, const Entry* entry) {
-  const auto compiled = compiled_form(scenario, line);
+  std::vector<Diagnostic> unused;
+  const auto compiled = compile_condition(line.text, line.place, scenario, unused, false).line();
   if (!compiled) return std::nullopt;
   if (auto form = counted_partitions(scenario, *compiled)) return form;
+  if (auto form = keyless_records(scenario, *compiled)) return form;
   if (auto form = empty_list(scenario, *compiled)) return form;
   if (auto form = statistic_over_time(scenario, *compiled)) return form;
   return entry == nullptr ? std::nullopt : early_check(scenario, *compiled, *entry);

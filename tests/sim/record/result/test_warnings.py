@@ -1,6 +1,7 @@
 """The outcomes of timeline entries, and the warnings of a run in each command. The program must be on the PATH."""
 
 import json
+import re
 import subprocess
 from pathlib import Path
 
@@ -182,7 +183,6 @@ OTHER_HARM = [
     ("at: 5s, crash: broker 1", "failed() == 0", "partition_gap(p) < 1s", ONE_REPLICA),
     ("at: 0s, acl: topic t, deny: write", "lost(p) == 0", "acked(p) > 0", {}),
     (SLOW, "latency(p, p99) < 1s", "first_delivery(g, p99) < 1s", {}),
-    (SLOW, "out_of_order(g, key) == 0", "out_of_order(g, producer) == 0", TWO_PARTITIONS),
     (SLOW, "reordered() == 0", "out_of_order(g, producer) == 0", TWO_PARTITIONS),
     ("", "lost() == 0", "before_start(g) == 0", {"consumers": "{ g: { topics: [t], start: 9s } }"}),
     ("at: 9s, crash: g, for: 1s", "duplicated() == 0", "processed_again(g) == 0", {}),
@@ -216,6 +216,8 @@ def test_a_true_line_on_another_count_gets_a_warning(timeline, line, suggestion,
     (SLOW, ["committed_lag(g) < 100", "max(committed_lag(g)) < 100"], [False, False]),
     (SLOW, ["committed_lag(g) > 0 at the end"], [False]),
     ("", ["throughput(g) > 1/s always"], [False]),
+    ("", ["produce_mb_per_s() >= 0 always", "bottleneck() == disk never"], [False, False]),
+    ("", ["out_of_order(g, key) == 0", "reordered(p, key) == 0", "split_keys(p) == 0"], [False, False, False]),
     ("", ["throughput(g) > 1/s ever", "latency(p, p50) < 1s always"], [True, True]),
     ("", [{"any": ["count(isr(t)) == 1", "lost() > 0"]}], [False]),
     ("", [{"any": ["count(isr(t)) == 1", "lost() == 0"]}], [True]),
@@ -256,6 +258,33 @@ def test_each_command_fails_the_line_and_has_both_forms(command, status):
     done = kafkasim(*command.split(), status=status)
     text = " ".join((done.stdout + done.stderr).split())
     assert "'max(committed_lag(g)) < 100'" in text and "'committed_lag(g) < 100 at the end'" in text
+
+
+SKIPPING = {"topics": "{ t: {}, u: {} }", "consumers": "{ g: { topics: [t], on.failure: { fail: 10%, then: skip } } }",
+            "pipelines": "{ x: { from: t, to: u, group: g } }"}
+
+
+@pytest.mark.parametrize(("line", "keys"), [
+    ("disk_busy(broker 1) < 50% during f", {}),
+    ("link_busy(broker 1) < 50% at 5s", {}),
+    ("produce_mb_per_s() < 5 before f", {}),
+    ("bottleneck() == none after f", {}),
+    ("blocked(p, max) < 1s from 1s to 2s", {}),
+    ("latency(p, network, max) < 1s after f", {}),
+    ("committed_time_lag(g) - latency(p, max) < 1min during f", {}),
+    ("max(committed_time_lag(g) - latency(p, max)) < 1min during f", {}),
+    ("time(acked(p) > 0) < 1s after f", {}),
+    ("elapsed(f, leader(t-0) == 2) < 1min before 3s", {}),
+    ("effects(x, missing) == 0 after f", SKIPPING),
+    ("anomalies(G1c) == 0", {}),
+    ("lsot != 0", {}),
+])
+def test_a_line_that_cannot_check_what_it_says_is_an_error(line, keys):
+    write("id: f, at: 2s, crash: broker 1, for: 5s", [line], **keys)
+    assert f"s.yaml:{len(DEFAULTS | keys) + 3}:" in kafkasim("run", status=2).stderr
+    if (unscoped := re.split(" (during|at|before|after|from) ", line)[0]) != line:
+        write("id: f, at: 2s, crash: broker 1, for: 5s", [unscoped], **keys)
+        kafkasim("check")
 
 
 def test_the_timeline_cannot_check_the_end():

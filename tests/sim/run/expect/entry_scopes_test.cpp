@@ -91,7 +91,7 @@ timeline:
                          {"last(acked(p)) between 54.8s and 55s", true},
                          {"last(acked(p)) between 39.8s and 40s before a", true},
                          {"time(not alive(broker 3)) == 20s", true},
-                         {"time(not alive(broker 1)) < 60s from a to b", false},
+                         {"time(not alive(broker 1)) < 60s", false},
                          {"max(log_end(t-0)) between 499 and 501 from a to b", true},
                          {"min(log_end(t-0)) between 399 and 401 from a to b", true},
                          {"max(log_end(t-0)) between 399 and 401 at a", true},

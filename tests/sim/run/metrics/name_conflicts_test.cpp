@@ -97,7 +97,7 @@ TEST_CASE("a metric without arguments needs no parentheses unless the scenario d
               diagnostic.message.substr(0, 30);
     return keys;
   };
-  const std::string no_metric = "warning: the condition contains no metr";
+  const std::string no_metric = "error: the condition contains no metr";
   CHECK(compiled("offline == 0", "p") == "offline() ");
   CHECK(compiled("0 == offline", "p") == "offline() ");
   CHECK(compiled("sent - acked <= 5 always", "p") == "sent() acked() ");

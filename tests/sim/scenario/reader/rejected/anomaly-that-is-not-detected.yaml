@@ -1,4 +1,4 @@
-# warning in line 7: the anomaly G1c is not detected
+# error in line 7: the anomaly G1c is not detected
 name: anomaly that is not detected
 duration: 5s
 topics: { t: { partitions: 2 } }
