@@ -3,6 +3,7 @@
 #include <type_traits>
 
 #include "core/protocol/topic_settings.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
@@ -140,7 +141,9 @@ void read_setting(Context& context, const Field& field, Section section, Config&
   if (!text) return;
   if (is_missing_in_release(context, field, *setting, *text)) return;
   const std::string problem = name_alone ? "" : check_setting(setting_in(context.release, *setting), *text);
-  if (!problem.empty() && may_be_refused) {
+  const bool lacks_codec = context.release < Release{2, 1, 0} && field.key.starts_with("compression.") &&
+                           lower_case(trimmed(*text)) == "zstd";
+  if ((!problem.empty() || lacks_codec) && may_be_refused) {
     settings.refused = true;
     return;
   }
@@ -151,6 +154,9 @@ void read_setting(Context& context, const Field& field, Section section, Config&
                                                                    : " cannot have this value in Kafka"));
     return;
   }
+  if (lacks_codec)
+    return context.warning(field.place,
+                           "zstd needs Kafka 2.1 or later, so the setting is ignored; use gzip, snappy or lz4");
   if (const std::string feature = name_alone ? "" : unmodelled_feature(*setting, *text); !feature.empty())
     return context.error(field.place, feature);
   const std::string unfit = apply_setting(config, field.key, *text);

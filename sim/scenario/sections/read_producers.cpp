@@ -242,8 +242,6 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
     section.error("burst", "'burst' needs a 'rate' other than max or await, such as 200/s");
   const UserSettings user = read_config(context, section.map("config"), Section::producer, producer.config);
   read_record_contents(context, section, producer);
-  check_codec_exists(context, user.place("compression.type", section.place()), producer.config.compression,
-                     Codec::none);
   if (producer.config.client.is_librdkafka()) {
     const bool has_key_size =
         producer.key.kind != KeySpec::Kind::none && producer.key_size.kind == DistributionSpec::Kind::constant;

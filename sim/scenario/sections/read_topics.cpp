@@ -6,7 +6,6 @@
 #include "core/protocol/topic_settings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
-#include "sim/scenario/sections/operations/read_compression.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -121,8 +120,6 @@ void read_topic(Context& context, const Field& field, const ClusterSpec& cluster
   if (topic.name == "__share_group_state") configure_share_state_topic(topic.config, cluster.config);
   const UserSettings user = read_config(context, section.map("config"), Section::topic, topic.config);
   check_compaction(context, user, topic);
-  check_codec_exists(context, user.place("compression.type", section.place()), topic.config.compression,
-                     Codec::producer);
   read_preload(context, section.map("preload"), shown, topic);
 }
 

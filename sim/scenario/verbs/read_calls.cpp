@@ -359,11 +359,13 @@ void verbs::ProcessStart::read(ActionReader& in) {
   in.context.of_share_consumer = std::any_of(targets.begin(), targets.end(), [&](const Target& target) {
     return context.share_groups.contains(target.name.substr(0, target.name.find('/')));
   });
-  in.context.changed_settings[{in.entry.place.line, in.entry.place.column}] =
-      check_settings(in.context, *map, *whose, kind, transactional);
+  const UserSettings user = check_settings(in.context, *map, *whose, kind, transactional);
+  in.context.changed_settings[{in.entry.place.line, in.entry.place.column}] = user;
   in.context.of_share_consumer = false;
   for (const Field& field : map->fields) {
-    if (is_unmodelled_key(field.key)) continue;
+    const bool is_ignored_codec =
+        (field.key == "compression.type" || field.key == "compression.codec") && !user.has("compression.type");
+    if (is_unmodelled_key(field.key) || is_ignored_codec) continue;
     std::string text = field.value.text;
     for (const Node& item : field.value.items) text += (text.empty() ? "" : ",") + item.text;
     config.push_back({field.key, text});

@@ -68,12 +68,6 @@ void read_record_contents(Context& context, const SectionReader& section, Produc
                   "'json then random at 10s' to change it during the run");
 }
 
-void check_codec_exists(Context& context, const Place& place, Codec& codec, Codec fallback) {
-  if (codec != Codec::zstd || context.rules.release >= Release{2, 1, 0}) return;
-  context.warning(place, "zstd needs Kafka 2.1 or later, so the setting is ignored; use gzip, snappy or lz4");
-  codec = fallback;
-}
-
 bool sets_a_codec(const Node& node) {
   return std::any_of(node.items.begin(), node.items.end(), sets_a_codec) ||
          std::any_of(node.fields.begin(), node.fields.end(), [](const Field& field) {

@@ -1,4 +1,4 @@
-// Reads the payload and the headers of a producer, and checks the codecs of a scenario.
+// Reads the payload and the headers of a producer, and finds the codecs of a scenario.
 #pragma once
 
 #include "sim/scenario/sections/section_readers.hpp"
@@ -7,9 +7,6 @@ namespace kafkasim::sim {
 
 /// Reads `payload` and `headers`. Call it after the producer's config has been read.
 void read_record_contents(Context& context, const SectionReader& section, ProducerSpec& producer);
-
-/// zstd exists from Kafka 2.1 on. For an older release, warns at `place` and replaces zstd by `fallback`.
-void check_codec_exists(Context& context, const Place& place, Codec& codec, Codec fallback);
 
 /// Whether the tree sets a codec anywhere, including in the timeline.
 bool sets_a_codec(const Node& node);
