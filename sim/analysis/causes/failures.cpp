@@ -1,6 +1,9 @@
 // Finds records and calls that failed. The server's reason explains a rejection, and the wait explains a timeout.
 #include <algorithm>
+#include <map>
+#include <set>
 #include <utility>
+#include <vector>
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/schemas.hpp"
@@ -364,6 +367,27 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
   return finding;
 }
 
+// Joins the parts of a series that have the same faults as their cause. A series with one cause stays whole.
+std::vector<FailureFact> divide_by_cause(const Analyzer& analyzer, const FailureFact& series) {
+  if (series.parts.size() < 2) return {series};
+  std::vector<FailureFact> shares;
+  std::map<std::set<std::size_t>, std::size_t> places;  // in `shares`, by the faults
+  std::set<std::set<std::size_t>> causes;
+  for (const FailureFact& part : series.parts) {
+    const Explanation explanation = FailureAnalysis{analyzer, part}.explain();
+    const std::set<std::size_t> faults{explanation.impairments.begin(), explanation.impairments.end()};
+    if (explanation.cause != Cause::unknown || !faults.empty()) causes.insert(faults);
+    if (const auto [place, is_new] = places.try_emplace(faults, shares.size()); is_new)
+      shares.push_back(part);
+    else
+      shares[place->second].add(part);
+  }
+  if (causes.size() < 2) return {series};
+  shares.front().fatal = series.fatal;
+  shares.front().permanent = series.permanent;
+  return shares;
+}
+
 // Finds the records that the application was due to send and never passed to send().
 void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records) {
   const std::string& name = analyzer.index.host_fact(producer).name;
@@ -446,8 +470,10 @@ Explanation explain_lost_group(const Analyzer& analyzer, const FailureFact& fail
 }
 
 void find_failures(Analyzer& analyzer) {
-  for (const FailureFact& failure : analyzer.facts.failures)
-    if (!is_schema_error(failure.error)) analyzer.add(failure_finding(analyzer, failure));
+  for (const FailureFact& series : analyzer.facts.failures)
+    if (!is_schema_error(series.error))
+      for (const FailureFact& failure : divide_by_cause(analyzer, series))
+        analyzer.add(failure_finding(analyzer, failure));
   find_schema_failures(analyzer);
   for (const auto& [producer, history] : analyzer.index.view.history().producers())
     if (history.not_taken > 0) find_not_sent(analyzer, producer, history.not_taken);

@@ -4,6 +4,7 @@
 // Scenario::consumers, and an entry an index into Scenario::timeline.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -322,7 +323,21 @@ struct FailureFact {
   ImpairmentId impairment{};
   bool fatal = false;  // the application stopped because of it
   bool permanent = false;  // the client cannot recover from it, and the application keeps running
+  /// Only of `batch` and `send`: the same failures, divided by their leader and by the faults during their waits.
+  std::vector<FailureFact> parts{};
 
+  /// Extends the series by other failures of its kind.
+  void add(const FailureFact& other) {
+    last = std::max(last, other.last);
+    count += other.count;
+    since = std::min(since, other.since);
+    if (!rejection) rejection = other.rejection;
+    if (!impairment) impairment = other.impairment;
+    for (const TopicPartition tp : other.partitions) {
+      const auto position = std::lower_bound(partitions.begin(), partitions.end(), tp);
+      if (position == partitions.end() || *position != tp) partitions.insert(position, tp);
+    }
+  }
   /// Whether the producer gave up on `count` records.
   bool drops_records() const { return source == Source::batch || source == Source::send || source == Source::buffer; }
 };

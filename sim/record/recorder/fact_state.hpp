@@ -293,6 +293,7 @@ class FactState {
   void record_unacknowledged(HostIndex producer);
   DecisionId rejection_of(const FailureFact& failure) const;
   void add_failure(FailureFact failure);
+  void add_failure_part(std::size_t series, FailureFact failure);
   void mark_fatal_failures();
 
   // record_groups.cpp
@@ -370,6 +371,8 @@ class FactState {
                       std::optional<HostIndex>>,
            std::size_t>
       failure_series_;
+  // In FailureFact::parts, by the series, the leader, and the numbers of the faults that have begun and ended.
+  std::map<std::tuple<std::size_t, BrokerId, std::size_t, std::ptrdiff_t>, std::size_t> failure_parts_;
 };
 
 }  // namespace kafkasim::sim

@@ -50,11 +50,6 @@ bool blocks_replica_fetches(const Scenario& scenario, const Impairment& fault) {
   return blocks_messages(fault.kind);
 }
 
-void add_partition_once(std::vector<TopicPartition>& partitions, TopicPartition tp) {
-  const auto position = std::lower_bound(partitions.begin(), partitions.end(), tp);
-  if (position == partitions.end() || *position != tp) partitions.insert(position, tp);
-}
-
 }  // namespace
 
 void FactState::on(HostIndex origin, const ConnectionLost& note) {
@@ -215,9 +210,7 @@ void FactState::record_unacknowledged(HostIndex producer) {
                       .since = now_.at,
                       .impairment = impairments_.process_outage(producer, now_.at)};
   const auto add = [&failure](TopicPartition tp, std::int64_t records, Instant since) {
-    add_partition_once(failure.partitions, tp);
-    failure.count += records;
-    failure.since = std::min(failure.since, since);
+    failure.add({.partitions = {tp}, .count = records, .since = since});
   };
   const ProducerHistory& history = *world().history.producer(producer);
   std::int64_t open = history.open_batches;
@@ -342,17 +335,29 @@ void FactState::add_failure(FailureFact failure) {
   if (inserted || failure.source == FailureFact::Source::buffer ||
       now_.at - facts_.failures[series->second].last >= gap) {
     series->second = facts_.failures.size();
-    facts_.failures.push_back(std::move(failure));
+    facts_.failures.push_back(failure);
   } else {
-    FailureFact& known = facts_.failures[series->second];
-    known.last = now_.at;
-    known.count += failure.count;
-    known.since = std::min(known.since, failure.since);
-    if (!known.rejection) known.rejection = failure.rejection;
-    if (!known.impairment) known.impairment = failure.impairment;
-    for (const TopicPartition tp : failure.partitions) add_partition_once(known.partitions, tp);
+    facts_.failures[series->second].add(failure);
   }
   if (!facts_.failures[series->second].exception.empty()) failed_now_.push_back(series->second);
+  if (failure.source == FailureFact::Source::batch || failure.source == FailureFact::Source::send)
+    add_failure_part(series->second, std::move(failure));
+}
+
+void FactState::add_failure_part(std::size_t series, FailureFact failure) {
+  BrokerId leader;
+  if (const TopicPartition tp = failure.partitions.front(); tp.partition >= 0)
+    if (const PartitionRegistration* partition = view().served_partition(tp))
+      leader = partition->leader.known() ? partition->leader : partition->replicas.front();
+  const auto ended = std::count_if(facts_.impairments.begin(), facts_.impairments.end(),
+                                   [&](const Impairment& fault) { return fault.end.at <= failure.since; });
+  std::vector<FailureFact>& parts = facts_.failures[series].parts;
+  const auto [part, is_new] =
+      failure_parts_.try_emplace({series, leader, facts_.impairments.size(), ended}, parts.size());
+  if (is_new)
+    parts.push_back(std::move(failure));
+  else
+    parts[part->second].add(failure);
 }
 
 // Whether the client is in a state that only a new client can leave.

@@ -84,8 +84,12 @@ bool is_timeout_or_full_buffer(const FailureFact& fact) {
 
 const FailureFact* failure_behind(const Analyzer& analyzer, const Finding& finding) {
   if (finding.kind != SymptomKind::failed && finding.kind != SymptomKind::errors) return nullptr;
-  for (const FailureFact& fact : analyzer.facts.failures)
-    if (fact.stamp == finding.stamp && is_client_of(analyzer.index, finding, fact.host)) return &fact;
+  for (const FailureFact& fact : analyzer.facts.failures) {
+    if (!is_client_of(analyzer.index, finding, fact.host)) continue;
+    if (fact.stamp == finding.stamp) return &fact;
+    for (const FailureFact& part : fact.parts)
+      if (part.stamp == finding.stamp) return &part;
+  }
   return nullptr;
 }
 

@@ -70,6 +70,23 @@ TEST_CASE("a cause has its subject, and the times of the events that begin and e
   CHECK(failover.span.end == elections[0]);
 }
 
+TEST_CASE("the failed sends of two faults each have their own cause", "[problems]") {
+  const Result result = results_of(
+      "name: x\nstart: warm\nduration: 30s\ntopics: { t: { assignment: [[1, 2, 3]] } }\n"
+      "producers: { p: { topic: t, rate: 20/s, config: { delivery.timeout.ms: 4000, request.timeout.ms: 2000 } } }\n"
+      "timeline: [{ at: 5s, isolate: p, for: 8s }, { at: 13s, crash: broker 1 }]\n")[0];
+  std::int64_t of_isolation = 0, of_crash = 0;
+  for (const ProblemPart& part : problem_with(result, Figure::failed).parts) {
+    const bool names_producer = std::any_of(part.causes.begin(), part.causes.end(), [](const ProblemCause& cause) {
+      return cause.id == Cause::client_cut_off;
+    });
+    (names_producer ? of_isolation : of_crash) += part.amount;
+  }
+  // The records from 5 s to 9 s expire before the crash. Those from 13 s to 17 s never wait for the isolation.
+  CHECK(of_isolation >= 80);
+  CHECK(of_crash >= 80);
+}
+
 TEST_CASE("the summary and why have the same causes, and the timeline has no wait", "[problems]") {
   const Result result = results_of(kTwoCrashes)[0];
   const std::string summary = unwrapped(result_text({result}, {.all_figures = true}));
