@@ -49,7 +49,7 @@ const std::vector<MetricProblems>& metric_problem_rows() {
       {" mirror_lag mirror_lag_time ", {lag}, {}, {}, kMirrorName},
       {" gap partition_gap unavailable dead offline unnoticed under_min_isr failover_time ", {outage, pause}},
       {" open_transactions held_for withheld restore_time ", {outage, pause}},
-      {" blocked ", {blocked, outage}},
+      {" blocked overdue ", {blocked, outage}},
       {" commit_wait ", {latency}},
       {" throttled ", {latency, outage, lag}},
       {" pause_part ", {pause}},

@@ -12,10 +12,11 @@
 namespace kafkasim::sim {
 namespace {
 
-// Whether a wait of a second or more can have no entry, because the settings or the start-up explain it.
+// Whether a wait of a second or more can have no entry, such as one that the settings or the start-up explain.
 bool has_usual_long_waits(const Result& result) {
   Duration longest{};
-  for (const auto& [name, figures] : result.records) longest = std::max(longest, Duration{figures["outage"]});
+  for (const auto& [name, figures] : result.records)
+    longest = std::max({longest, Duration{figures["outage"]}, Duration{figures["overdue"]}});
   for (const auto& [name, latency] : result.produce_latency) longest = std::max(longest, latency.max);
   for (const auto& [name, latency] : result.first_delivery) longest = std::max(longest, latency.max);
   for (const auto& [name, group] : result.groups) longest = std::max(longest, group.longest_pause());

@@ -242,6 +242,9 @@ KAFKASIM_FIGURE(longest_between_acks, pauses, time, kApplication, "time between 
 KAFKASIM_FIGURE(blocked, pauses, time, kProducers, "blocked send, longest",
   "The longest time that a call of send() blocked.",
   .presence = if_notable, .source = {"blocked", "max"}, .harm = wait, .why = Kind::blocked)
+KAFKASIM_FIGURE(overdue, pauses, time, kProducers, "overdue send, longest",
+  "The longest time from the due time of a record until the application could send it.",
+  .presence = if_notable, .source = {"overdue"}, .harm = wait, .why = Kind::blocked, .problem = Listing::none)
 KAFKASIM_FIGURE(rebalances_after_start_up, pauses, count, kGroups | kRealGroup, "rebalances",
   "The rebalances after the start-up of the group, with each cooperative round.",
   .presence = fixed, .harm = risk, .why = Kind::pause, .problem = Listing::none, .related = "rebalances")
@@ -349,7 +352,7 @@ KAFKASIM_FIGURE(unconsumed, lag, count, kQueue, "queued without a consumer",
   "The messages at the end in a queue that has no consumers.")
 KAFKASIM_FIGURE(peak_age, lag, time, kRecovering, "oldest waiting record, peak",
   "The highest age of the oldest record that was not acknowledged to a producer, or not processed by a group or a "
-  "pipeline. It counts from send(), and covers the traffic after the start-up.",
+  "pipeline. It counts from the due time, and covers the traffic after the start-up.",
   .presence = detail, .why = Kind::outage)
 KAFKASIM_FIGURE(recovery, lag, time, kRecovering, "recovery time",
   "The time from the begin of the first fault until the age of the client's oldest waiting record last fell below its "

@@ -439,6 +439,7 @@ class History {
   void not_taken(HostIndex producer, std::int64_t count);
   /// send() returned after it had waited that long, for metadata or memory.
   void send_waited(HostIndex producer, Duration span);
+  LateSends& late_sends(HostIndex producer) { return producers_.at(producer).late; }
   /// A call of a member's application, other than poll(), threw.
   void threw(HostIndex member, std::string_view exception);
   /// The same of a producer's, other than send().

@@ -124,6 +124,7 @@ void History::on(HostIndex who, BatchClosed& note, Instant now) {
   payload.size_bytes = note.size_bytes;
   payload.records = records_in_runs(note.runs);
   payload.runs = std::move(note.runs);
+  at.late.restore_call_times(payload.runs);
   payload.closed = now;
   ++at.open_batches;
   INVARIANT(payload.records > 0, "a batch holds records");
@@ -186,7 +187,11 @@ void History::on(HostIndex who, const BatchAcked& note, Instant now) {
   at.last_acked = now;
   at.counts.acked += payload.records;
   at.by_partition[payload.partition].acked += payload.records;
-  for (const RecordRun& run : payload.runs) at.latency.add_run(now - run.handed_over, run.spacing, run.count);
+  if (!at.latency_from_due && at.late.longest() >= LateSends::kPrecision) at.latency_from_due = at.latency;
+  for (const RecordRun& run : payload.runs) {
+    at.latency.add_run(now - run.handed_over, run.spacing, run.count);
+    if (at.latency_from_due) at.late.add_waits(run, now, *at.latency_from_due);
+  }
 }
 
 void History::on(HostIndex who, const BatchFailed& note, Instant now) {

@@ -16,6 +16,7 @@
 #include "core/base/time.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/record_run.hpp"
+#include "sim/run/history/deliveries/late_sends.hpp"
 #include "sim/run/history/gap_meter.hpp"
 #include "sim/run/history/histogram.hpp"
 #include "sim/run/history/interval_set.hpp"
@@ -136,6 +137,8 @@ struct ProducerHistory {
   LatencyHistogram latency;
   LatencyHistogram blocked;  // the duration of the send() calls that blocked
   GapMeter gap;              // write outages
+  LateSends late;
+  std::optional<LatencyHistogram> latency_from_due;  // it begins as a copy of `latency` when a send is first late
   PartitionMap<GapMeter> gap_by_partition;
   PayloadTable<Payload> payloads;
   std::int64_t open_batches = 0;  // the batches for which the current process still awaits a response
@@ -166,7 +169,7 @@ struct ProducerHistory {
          gap, gap_by_partition, payloads, open_batches, removed, compacted, split_records, unsent, not_taken,
          first_sent, last_acked, epoch, splits, split_after_retry, outside, may_resend, keeps_keys_together, polled,
          resent_while_pending, pending_resends, split_position, further_copies, append_order, indices, repeated_indices,
-         forwards_for, runs_in_member)
+         forwards_for, runs_in_member, late, latency_from_due)
 };
 
 }  // namespace kafkasim::sim

@@ -140,6 +140,16 @@ Value blocked(const Asked& asked) {
   return histogram_statistic(all, asked.subject.word);
 }
 
+Value overdue(const Asked& asked) {
+  const View& view = asked.view;
+  Duration longest{};
+  for (const HostIndex host : producers_of(asked))
+    if (const ProducerDriver* driver = view.producer_driver(host))
+      longest = std::max({longest, view.history().producer(host)->late.longest(),
+                          overdue_by(view.host(host), view.scenario().producers[driver->spec], *driver, view.now())});
+  return Value::duration(longest);
+}
+
 Value latency(const Asked& asked) {
   LatencyHistogram all;
   const auto& splits = asked.view.splits().producers();
@@ -412,7 +422,11 @@ constexpr Name kClientsNames[] = {
      "The percentage of the producer's records that went to this partition or topic.", partition_share, nullptr,
      Past::dates, partition_share_within},
     {"blocked", "P, statistic", Measure::statistic, Dimension::duration, domain::producers,
-     "The time that send() blocked, per record, while it waited for metadata or buffer memory.", blocked},
+     "The time that send() blocked, per record, while it waited for metadata, a schema or buffer memory.", blocked},
+    {"overdue", "P", Measure::statistic, Dimension::duration, domain::producers,
+     "The longest time by which a send() was overdue at the producer's rate, because the application was blocked or "
+     "frozen.",
+     overdue},
     {"producer_epoch", "P", Measure::state, Dimension::count, domain::producers,
      "The producer epoch that the client holds, or -1 while it has none, as without idempotence. It is `none` while "
      "the producer is not running.",

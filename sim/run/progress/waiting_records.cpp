@@ -22,32 +22,25 @@ constexpr std::int64_t kNoOffset = std::numeric_limits<std::int64_t>::max();
 constexpr Duration kUsualDisorder = 50ms;
 
 // A queue is in the order of the sends, so only its first batch that is still open matters.
-void add_queued_records(const core::Producer& producer, std::vector<UnansweredRecords>& records) {
-  const auto add_first = [&records](const auto& batches) {
+void add_queued_records(const core::Producer& producer, const LateSends& late,
+                        std::vector<UnansweredRecords>& records) {
+  const auto add = [&](TopicPartition tp, const RecordRun& run) {
+    records.push_back({tp, late.due_time(run.first, run.handed_over)});
+  };
+  const auto add_first = [&add](const auto& batches) {
     for (const core::ProducerBatch& batch : batches)
-      if (batch.serial == 0 && !batch.runs.empty())
-        return records.push_back({batch.partition, batch.runs.front().handed_over});
+      if (batch.serial == 0 && !batch.runs.empty()) return add(batch.partition, batch.runs.front());
   };
   const core::LibrdkafkaProducer* librdkafka = producer.librdkafka();
   if (librdkafka == nullptr) {
     producer.accumulator().each_queue(add_first);
-    if (const auto& blocked = producer.blocked_send())
-      records.push_back({{blocked->topic, -1}, blocked->record.handed_over});
+    if (const auto& blocked = producer.blocked_send()) add({blocked->topic, -1}, blocked->record);
     return;
   }
   for (const auto& [node, broker] : librdkafka->brokers()) add_first(broker.built);
   for (const auto& [tp, partition] : librdkafka->partitions()) add_first(partition.queue);
   for (const auto& [id, topic] : librdkafka->topics())
-    if (!topic.unassigned.empty()) records.push_back({{id, -1}, topic.unassigned.front().run.handed_over});
-}
-
-// When the oldest send() was due that the application has not called yet. A loop does not fall behind.
-Instant overdue_since(const View& view, const ProducerDriver& driver) {
-  if (!driver.queue.empty()) return std::min(driver.queue.front().due, view.now());
-  const Instant due = driver.traffic.next_at();
-  const std::optional<Duration>& stop = view.scenario().producers[driver.spec].stop;
-  const bool goes_on = (!driver.stopped || driver.gave_up) && !driver.full_speed && !(stop && due >= kStart + *stop);
-  return goes_on && due <= view.now() ? due : kNever;
+    if (!topic.unassigned.empty()) add({id, -1}, topic.unassigned.front().run);
 }
 
 // The first record of the span that the group has neither processed nor dismissed. It is end_id() if there is none.
@@ -63,11 +56,12 @@ RecordId first_unprocessed(const GroupHistory& group, TopicPartition tp, const R
   return first;
 }
 
-Instant send_time(const Batch& batch, const RecordSpan& span) {
+Instant due_time(const View& view, const Batch& batch, const RecordSpan& span) {
   if (span.runs == nullptr) return std::max(kStart, batch.max_timestamp);
-  Instant sent = kNever;
-  each_part(*span.runs, span.skip, 1, [&sent](const RecordRun& run) { sent = run.handed_over; });
-  return sent;
+  const LateSends& late = view.history().producer(span.producer)->late;
+  Instant due = kNever;
+  each_part(*span.runs, span.skip, 1, [&](const RecordRun& run) { due = late.due_time(run.first, run.handed_over); });
+  return due;
 }
 
 bool is_visible(const GroupHistory& group, TopicPartition tp, const core::Log& log, const Batch& batch) {
@@ -100,10 +94,12 @@ Instant ProducerWaits::oldest(const View& view, const ProducerDriver& driver, st
   const std::size_t first = records.size();
   for (const PayloadId id : open_) {
     const Payload& payload = *history.payloads.find(id);
-    records.push_back({payload.partition, payload.runs.front().handed_over, id, true});
+    const RecordRun& run = payload.runs.front();
+    records.push_back({payload.partition, history.late.due_time(run.first, run.handed_over), id, true});
   }
-  add_queued_records(*producer, records);
-  if (const Instant due = host.state == ProcessState::running ? overdue_since(view, driver) : kNever; due != kNever)
+  add_queued_records(*producer, history.late, records);
+  if (const Instant due = overdue_since(view.scenario().producers[driver.spec], driver, view.now());
+      due != kNever && host.state == ProcessState::running)
     for (const TopicId topic : driver.topics) records.push_back({{topic, -1}, due});
   Instant oldest = kNever;
   for (std::size_t i = first; i < records.size(); ++i) oldest = std::min(oldest, records[i].sent);
@@ -210,7 +206,8 @@ Instant GroupWaits::oldest_late_record(const View& view, const core::Log& log, P
   for (std::size_t i = batches.first_above(Offset{partition.examined}); i < batches.size(); ++i) {
     const RecordRuns* runs = view.history().runs_of(batches[i].payload);
     if (runs == nullptr) continue;
-    const Instant sent = runs->front().handed_over;
+    const LateSends& sends = view.history().producer(*view.history().producer_of(batches[i].payload))->late;
+    const Instant sent = sends.due_time(runs->front().first, runs->front().handed_over);
     partition.newest = std::max(partition.newest, sent);
     if (sent + kUsualDisorder >= partition.newest) continue;
     while (!late.empty() && late.back().sent >= sent) late.pop_back();
@@ -230,7 +227,7 @@ Instant GroupWaits::oldest_late_record(const View& view, const core::Log& log, P
   return sent;
 }
 
-// Returns the send time of the first waiting record at or after the offset `from`, and sets `from` to its offset.
+// Returns the due time of the first waiting record at or after the offset `from`, and sets `from` to its offset.
 Instant GroupWaits::oldest_in_batch(const View& view, const Partition& partition, const Batch& batch,
                                     std::int64_t& from) const {
   static const IntervalSet kNone;
@@ -250,7 +247,7 @@ Instant GroupWaits::oldest_in_batch(const View& view, const Partition& partition
       if (first == span.end_id()) continue;
       const RecordSpan waiting = span.part(first, span.end_id());
       from = waiting.offset;
-      sent = send_time(batch, waiting);
+      sent = due_time(view, batch, waiting);
       return;
     }
   };
@@ -280,7 +277,7 @@ Instant GroupWaits::oldest_in_producers(const View& view, const std::vector<Unan
     batch.base_offset = Offset{0};
     for (const RecordSpan& span : view.history().identify(batch, 0, view.history().payload(waiting.batch)->records))
       if (const RecordId first = first_unprocessed(group, partition->id, span); first != span.end_id())
-        oldest = std::min(oldest, send_time(batch, span.part(first, span.end_id())));
+        oldest = std::min(oldest, due_time(view, batch, span.part(first, span.end_id())));
   }
   return oldest;
 }
@@ -292,7 +289,7 @@ Instant GroupWaits::oldest_in_second_cluster(const View& view, const MovedClient
                                           [next](const TargetRun& read) { return read.offset + read.count <= next; });
     if (run == log.runs.end()) return;
     const auto skip = static_cast<std::int32_t>(run->skip + std::max<std::int64_t>(0, next - run->offset));
-    oldest = std::min(oldest, send_time(*run->batch, view.history().identify(*run->batch, skip, 1).front()));
+    oldest = std::min(oldest, due_time(view, *run->batch, view.history().identify(*run->batch, skip, 1).front()));
   };
   for (const auto& [tp, resumed] : group.partitions) {
     search(view.mirror()->partitions.at(tp).remote, resumed.remote_next);

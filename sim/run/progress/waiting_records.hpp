@@ -22,7 +22,7 @@ struct ProducerDriver;
 /// Records for which a producer has no result yet.
 struct UnansweredRecords {
   TopicPartition partition;  // the partition is -1 if the producer has not chosen it
-  Instant sent{};            // of the oldest one; for a send() that is overdue, when it was due
+  Instant sent{};            // when the oldest one was due
   PayloadId batch{};         // only if `is_closed`
   bool is_closed = false;    // a log can have them already
 };
@@ -30,7 +30,7 @@ struct UnansweredRecords {
 /// Follows the unacknowledged records of one producer instance.
 class ProducerWaits {
  public:
-  /// Returns the oldest send time, or kNever. `records` gets at least the oldest records of each partition.
+  /// Returns the oldest due time, or kNever. `records` gets at least the oldest records of each partition.
   Instant oldest(const View& view, const ProducerDriver& driver, std::vector<UnansweredRecords>& records);
 
  private:
@@ -44,7 +44,7 @@ class GroupWaits {
  public:
   GroupWaits(const View& view, GroupId group);
 
-  /// The oldest send time of such a record, or kNever. `in_producers` has the records of all producers, sorted by
+  /// The oldest due time of such a record, or kNever. `in_producers` has the records of all producers, sorted by
   /// topic. A preloaded record counts from time 0.
   Instant oldest(const View& view, const std::vector<UnansweredRecords>& in_producers);
   /// Whether a member was processing records at the last call. The result can then change without an event.

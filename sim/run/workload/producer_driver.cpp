@@ -74,6 +74,26 @@ void advance(HandOver& records, std::int32_t taken) {
   records.due += records.spacing * taken;
 }
 
+// The first `taken` of the records have gone through send() at `sent`.
+void note_due_times(World& world, const ProducerDriver& driver, const HandOver& records, Instant sent,
+                    std::int32_t taken) {
+  const Duration overdue = sent - records.due;
+  if (driver.full_speed || (overdue == Duration{} && !driver.blocked && !records.again)) return;
+  LateSends& late = world.history.late_sends(driver.host);
+  late.note_overdue(overdue);
+  if (records.again)
+    late.add_copies(records.first, taken);
+  else if (!records.manual && (overdue >= LateSends::kPrecision || driver.blocked))
+    late.add(records.first, taken, records.due, records.spacing);
+}
+
+// The application drops the records that are due.
+void note_unsent(World& world, const ProducerDriver& driver) {
+  const Host& host = world.hosts[driver.host];
+  world.history.not_taken(driver.host, held_up(host, spec_of(world, driver), driver, world.now()));
+  world.history.late_sends(driver.host).note_overdue(overdue_by(host, spec_of(world, driver), driver, world.now()));
+}
+
 // The records through send(), one call for many where they are alike. What is left when it blocks waits first in line.
 void pass_to_producer(World& world, ProducerDriver& driver, HandOver&& records) {
   const ProducerSpec& spec = spec_of(world, driver);
@@ -88,7 +108,9 @@ void pass_to_producer(World& world, ProducerDriver& driver, HandOver&& records) 
     Prepared to = bulk ? prepare_uniform(spec, driver, run) : prepare(world, driver, records, run);
     if (const Serialized result = world.registry ? serialize(world, driver, run, to.topic) : Serialized::done;
         result != Serialized::done) {
-      if (result == Serialized::failed) advance(records, 1);
+      if (result == Serialized::blocked) continue;
+      note_due_times(world, driver, records, run.handed_over, 1);
+      advance(records, 1);
       continue;
     }
     if (spec.partition.kind == PartitionChoice::Kind::table) apply_partition_table(spec, driver, records, to);
@@ -103,6 +125,7 @@ void pass_to_producer(World& world, ProducerDriver& driver, HandOver&& records) 
       rest.count -= taken;
       world.history.not_handed_over(driver.host, to.topic, rest);
     }
+    note_due_times(world, driver, records, run.handed_over, taken);
     advance(records, taken);
   }
 }
@@ -259,6 +282,19 @@ std::int64_t held_up_by_hand(const ProducerDriver& driver) {
                        [](const ManualRecord& waiting) { return !waiting.entry && !waiting.again; });
 }
 
+Instant overdue_since(const ProducerSpec& spec, const ProducerDriver& driver, Instant now) {
+  if (!driver.queue.empty()) return std::min(driver.queue.front().due, now);
+  const Instant due = driver.traffic.next_at();
+  const bool has_ended = (driver.stopped && !driver.gave_up) || (spec.stop && due >= kStart + *spec.stop);
+  return has_ended || driver.full_speed || due > now ? kNever : due;
+}
+
+Duration overdue_by(const Host& host, const ProducerSpec& spec, const ProducerDriver& driver, Instant now) {
+  const bool continues = host.state == ProcessState::running && !driver.gave_up && !driver.full_speed;
+  if (!continues || !(driver.blocked || host.frozen)) return {};
+  return now - std::min(now, overdue_since(spec, driver, now));
+}
+
 void catch_up(World& world, Host& host) {
   if (host.role != Role::producer || host.frozen || host.state != ProcessState::running) return;
   if (ProducerDriver* driver = producer_driver(world, host.index)) hand_over_due(world, *driver, world.now());
@@ -289,7 +325,7 @@ void end_traffic(World& world, ProducerDriver& driver) {
 }
 
 void stop_sending(World& world, ProducerDriver& driver) {
-  world.history.not_taken(driver.host, held_up(world.hosts[driver.host], spec_of(world, driver), driver, world.now()));
+  note_unsent(world, driver);
   driver.stopped = true;
   driver.gave_up = false;
   driver.queue.clear();
@@ -303,7 +339,7 @@ void settle_sends(World& world, ProducerDriver& driver) {
 void end_producer(World& world, ProducerDriver& driver) {
   const Host& host = world.hosts[driver.host];
   settle_sends(world, driver);
-  world.history.not_taken(driver.host, held_up(host, spec_of(world, driver), driver, world.now()));
+  note_unsent(world, driver);
   if (const core::Producer* producer = host.producer())
     producer->each_unsent([&](TopicPartition tp, const RecordRun& run) {
       world.history.lost_in_buffer(driver.host, tp, run, world.now());

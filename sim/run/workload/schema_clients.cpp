@@ -284,6 +284,9 @@ void resume_serializer(World& world, ProducerDriver& driver) {
   driver.blocked = false;
   driver.able_from = world.now();
   world.history.send_waited(driver.host, world.now() - driver.blocked_since);
+  if (!driver.queue.empty())  // the end of the traffic drops the record
+    world.history.late_sends(driver.host)
+        .add_serializer_wait(driver.queue.front().first, driver.blocked_since, world.now());
   loop_goes_on(world, driver);
 }
 

@@ -177,6 +177,10 @@ void send_instants(const Host& host, const ProducerSpec& spec, const ProducerDri
 std::int64_t held_up(const Host& host, const ProducerSpec& spec, const ProducerDriver& driver, Instant until);
 /// The same of those that the timeline asked for. They wait on for the producer's next process.
 std::int64_t held_up_by_hand(const ProducerDriver& driver);
+/// When the oldest send() was due that the application has not called yet, or kNever. A loop does not fall behind.
+Instant overdue_since(const ProducerSpec& spec, const ProducerDriver& driver, Instant now);
+/// For how long that call has been overdue, if the application is blocked or frozen. Otherwise it is 0.
+Duration overdue_by(const Host& host, const ProducerSpec& spec, const ProducerDriver& driver, Instant now);
 
 /// Bytes of a record's value; -1: a tombstone.
 std::int64_t value_bytes(const ProducerDriver& driver, std::int64_t index);

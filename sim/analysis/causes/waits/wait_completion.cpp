@@ -1,5 +1,11 @@
 // Completes the waits of all findings: it adds what only other findings show.
+#include <algorithm>
+#include <cstdlib>
+#include <string>
+#include <tuple>
+
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 namespace wait_completion {
@@ -51,10 +57,37 @@ void cite_preloads(const Analyzer& analyzer, const std::vector<Finding*>& findin
   }
 }
 
+bool reads_from(const Analyzer& analyzer, const std::string& group, const std::string& producer) {
+  const GroupSpec* reader = analyzer.index.view.group_spec(group);
+  for (const ProducerSpec& writer : analyzer.index.view.scenario().producers)
+    if (reader != nullptr && writer.name == producer)
+      return std::find_first_of(writer.topics.begin(), writer.topics.end(), reader->topics.begin(),
+                                reader->topics.end()) != writer.topics.end();
+  return false;
+}
+
+// A record that waits for the schema registry is in no batch yet, so only its blocked send() has samples.
+void explain_by_serializer(const Analyzer& analyzer, Finding& wait) {
+  const bool is_outage = wait.type() == FindingType::write_outage;
+  if (!is_outage && wait.type() != FindingType::produce_max && wait.type() != FindingType::end_to_end_max) return;
+  for (const Finding& call : analyzer.findings) {
+    if (call.kind != SymptomKind::blocked || call.explanation.cause != Cause::registry_unavailable ||
+        std::abs(call.amount - wait.amount) > wait.amount / 5)
+      continue;
+    if (call.client != wait.client && !reads_from(analyzer, wait.client, call.client)) continue;
+    if (is_outage && (call.to < wait.from || wait.to < call.from)) continue;
+    wait.explanation = call.explanation;
+    if (!is_outage) std::tie(wait.from, wait.to, wait.weight) = std::tie(call.from, call.to, call.weight);
+    return;
+  }
+}
+
 }  // namespace wait_completion
 
 void complete_waits(const Analyzer& analyzer, const std::vector<Finding*>& findings) {
   wait_completion::cite_preloads(analyzer, findings);
+  for (Finding* const wait : findings)
+    if (wait->explanation.cause == Cause::unknown) wait_completion::explain_by_serializer(analyzer, *wait);
   for (Finding* const wait : findings)
     if (wait->type() == FindingType::processed_late) {
       wait_completion::cite_redelivery(analyzer, *wait);

@@ -74,7 +74,7 @@ _kafkasim() {
     latest_schema leader leader_epoch leads link_busy log_end log_start lost lost_unacked member_epoch members
     messages mirror_duplicates mirror_lag mirror_lag_time mirrored missed moved network_threads_busy never_processed
     not_mirrored not_taken offline offset_at offset_commits offsets open_transactions out_of_key_order out_of_order
-    overcounted owner owners partition_epoch partition_gap partition_of partition_share pause_part
+    overcounted overdue owner owners partition_epoch partition_gap partition_of partition_share pause_part
     paused_partition_seconds poll_timeouts position position_lag processed processed_again processed_out_of_order
     produce_mb_per_s produced_bytes producer_epoch read read_from_cache read_from_disk reads_from reason
     rebalance_pause rebalances received recompressed records_lag recovering redelivered refetched registered removed

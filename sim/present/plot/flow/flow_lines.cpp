@@ -62,6 +62,18 @@ std::vector<std::string> latency_metrics(const FlowData& flow, Shape shape) {
   return {"time_to_processed", "peak_age", "end_to_end", "first_delivery"};
 }
 
+// The age counts from the due time, so after overdue sends its peak is higher than any latency.
+Figure figure_of_age(const RunData& run, const FlowData& flow) {
+  const Figure latency = !flow.is_group                  ? Figure::max_latency
+                         : flow.age_until == "processed" ? Figure::max_time_to_processed
+                                                         : Figure::max_end_to_end;
+  const auto distance = [&](Figure figure) {
+    const FigureValue* value = figure_of_line(run, figure, flow.name, {});
+    return value == nullptr ? HUGE_VAL : std::abs(static_cast<double>(value->amount) / 1e9 - highest(flow.age));
+  };
+  return distance(Figure::peak_age) + 0.1 < distance(latency) ? Figure::peak_age : latency;
+}
+
 void add_flow_lines(const std::vector<RunData>& runs, std::size_t run, const FlowData& flow,
                     const SlideOptions& options, PlotRow& row) {
   using enum DataLine::Role;
@@ -84,10 +96,7 @@ void add_flow_lines(const std::vector<RunData>& runs, std::size_t run, const Flo
          .metrics = row.shape == Shape::waiting ? std::vector<std::string>{"lag"} : latency_metrics(flow, row.shape)});
   };
   if (row.shape == Shape::age) {
-    add("oldest record", age_line(flow, first, last), Hue::latency,
-        !flow.is_group                  ? Figure::max_latency
-        : flow.age_until == "processed" ? Figure::max_time_to_processed
-                                        : Figure::max_end_to_end);
+    add("oldest record", age_line(flow, first, last), Hue::latency, figure_of_age(runs[run], flow));
   } else if (row.shape == Shape::send_time) {
     add("p99", flow.latency_line(FlowData::p99, first, last), Palette::purple,
         flow.is_group ? Figure::p99_end_to_end : Figure::p99_latency);

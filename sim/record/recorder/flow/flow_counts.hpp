@@ -60,7 +60,7 @@ struct FlowInterval {
   };
   std::array<std::int64_t, kCounts> counts{};
   CoarseHistogram latencies;  // of the records that were sent in it
-  LongestWait to_arrive, to_process;  // of the same records
+  LongestWait to_arrive, to_process;  // of the same records, from their due times
 };
 
 struct FlowCounts {

@@ -22,7 +22,8 @@ std::size_t FlowRecorder::interval_at(Instant at) const {
   return static_cast<std::size_t>(std::upper_bound(edges_.begin() + 1, edges_.end(), at) - edges_.begin() - 1);
 }
 
-void FlowRecorder::add(FlowCounts& client, RecordRun run, FlowInterval::Count count, Instant arrival) {
+void FlowRecorder::add(FlowCounts& client, RecordRun run, FlowInterval::Count count, Instant arrival,
+                       const LateSends* late) {
   const Instant last = run.timestamp(run.count - 1);
   last_send_ = std::max(last_send_, last);
   while (run.count > 0) {
@@ -32,7 +33,7 @@ void FlowRecorder::add(FlowCounts& client, RecordRun run, FlowInterval::Count co
         is_split ? static_cast<std::int32_t>((edges_[i + 1] - run.handed_over - 1ns) / run.spacing + 1) : run.count;
     if (arrival != kNever) {
       client.intervals[i].latencies.add_run(arrival - run.handed_over, run.spacing, part);
-      client.intervals[i].to_arrive.add(run.handed_over, arrival);
+      client.intervals[i].to_arrive.add(late->due_time(run.first, run.handed_over), arrival);
     }
     (arrival == kNever ? client.intervals[i] : client.intervals.back()).counts[count] += part;
     run.pass(part);
@@ -48,6 +49,7 @@ std::vector<FlowRecorder::Reader>& FlowRecorder::readers_of(const World& world, 
 void FlowRecorder::add_processed(const World& world) {
   for (const TimedRecords& records : processed_) {
     FlowCounts& client = clients_[View{world}.consumer_driver(records.member)->group];
+    const LateSends& late = world.history.producer(records.producer)->late;
     for (std::int64_t first = 0, last = 0; first < records.count; first = last + 1) {
       const Instant sent = records.sent + records.send_spacing * first;
       const std::size_t i = interval_at(sent);
@@ -55,7 +57,7 @@ void FlowRecorder::add_processed(const World& world) {
       if (i + 1 < edges_.size() && records.send_spacing > Duration{})
         last = std::min(last, first + (edges_[i + 1] - sent - 1ns) / records.send_spacing);
       for (const std::int64_t k : {first, last})
-        client.intervals[i].to_process.add(records.sent + records.send_spacing * k,
+        client.intervals[i].to_process.add(late.due_time(records.number + k, records.sent + records.send_spacing * k),
                                            records.reached + records.spacing * k);
     }
   }
@@ -82,7 +84,8 @@ void FlowRecorder::noted(const World& world, HostIndex producer, const Note& not
   for (const Reader& reader : readers_of(world, payload->partition)) count(clients_[reader.group]);
   FlowCounts& client = clients_[senders_.at(producer).client];
   count(client);
-  for (const RecordRun& run : payload->runs) add(client, run, FlowInterval::arrived, world.now());
+  const LateSends& late = world.history.producer(producer)->late;
+  for (const RecordRun& run : payload->runs) add(client, run, FlowInterval::arrived, world.now(), &late);
 }
 
 void FlowRecorder::poll_returned(const World& world, HostIndex member, const PollReturned& returned) {
@@ -96,7 +99,9 @@ void FlowRecorder::poll_returned(const World& world, HostIndex member, const Pol
     if (payload == nullptr || reader == readers.end() || reader->group != group) continue;
     const HostIndex producer = world.history.producer_of(range.batch->payload).value_or(0);
     IntervalSet& delivered = reader->delivered[producer];
-    const auto arrive = [&](const RecordRun& run) { add(clients_[group], run, FlowInterval::arrived, world.now()); };
+    const auto arrive = [&](const RecordRun& run) {
+      add(clients_[group], run, FlowInterval::arrived, world.now(), &world.history.producer(producer)->late);
+    };
     // As in the metrics, only the first copy that arrives has a latency.
     const auto arrive_once = [&](RecordRun run) {
       for (; run.count > 0; run.pass(1)) {

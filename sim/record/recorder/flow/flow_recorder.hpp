@@ -18,6 +18,7 @@ namespace kafkasim::sim {
 struct ProducerHistory;
 struct ProducerVerdict;
 struct Verdict;
+class LateSends;
 
 /// A record is one call of send(). Copies that the client's retries have written count as the same record.
 class FlowRecorder : public EventObserver {
@@ -55,8 +56,9 @@ class FlowRecorder : public EventObserver {
   };
 
   std::size_t interval_at(Instant at) const;
-  /// Counts the records by their send times. With `arrival`, it adds their latencies instead.
-  void add(FlowCounts& client, RecordRun run, FlowInterval::Count count, Instant arrival = kNever);
+  /// Counts the records by their send times. With `arrival`, it adds their latencies and their ages instead.
+  void add(FlowCounts& client, RecordRun run, FlowInterval::Count count, Instant arrival = kNever,
+           const LateSends* late = nullptr);
   std::vector<Reader>& readers_of(const World& world, TopicPartition tp);
   /// The batches that have no acknowledgement, or that have lost or duplicated records.
   static std::vector<PayloadId> unusual_batches(const ProducerHistory& history, const ProducerVerdict& judged);

@@ -146,6 +146,7 @@ class RunMeasurements : MeasurementList {
     show_if(instance.keyed && total["reordered"] > 0, {Figure::reordered_by_key});
     const bool blocks = Duration{total["blocked"]} >= 500ms;
     show_if(blocks, {Figure::blocked});
+    show_if(Duration{total["overdue"]} >= 500ms, {Figure::overdue});
     add_note("behind_send_note", "summary.note.behind-send", blocks);
     show_if(result_.delivery.empty(), {Figure::p99_latency, Figure::max_latency});
     show_if(is_much_longer(slowest, Duration{total["outage"]}), {Figure::max_latency});

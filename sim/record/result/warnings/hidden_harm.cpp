@@ -15,8 +15,10 @@
 #include "sim/run/expect/recorder.hpp"
 #include "sim/run/expect/time_scopes.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/metrics/statistic.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/timeline.hpp"
+#include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -83,6 +85,7 @@ std::string_view harm_of(std::string_view metric) {
   const FigureRow* row = figure_of_metric(metric);
   if (row == nullptr || !row->why) return metric;
   if (row->figure == Figure::missing_given_up) return "given_up";
+  if (row->why == SymptomKind::blocked) return "blocked";
   const bool of_writer = row->has_role(ClientRole::producer) && row->why != SymptomKind::split;
   if (row->section >= TableSection::lag) return of_writer ? "latency" : "lag";
   if (row->why == SymptomKind::duplicated && !of_writer) return "redelivered";
@@ -135,8 +138,11 @@ std::string time_literal(Instant at) {
 
 class HarmFinder {
  public:
-  HarmFinder(const View& view, const Verdict& verdict, const Named<LagFigures>& lag)
-      : view_{view}, verdict_{verdict}, lag_{lag}, traffic_end_{std::min(view.timeline().traffic_end, view.now())} {
+  HarmFinder(const View& view, const Verdict& verdict, const Result& result)
+      : view_{view},
+        verdict_{verdict},
+        result_{result},
+        traffic_end_{std::min(view.timeline().traffic_end, view.now())} {
     for (std::size_t i = 0; i < view.scenario().timeline.size() && !repaired_; ++i) repaired_ = is_repaired(view, i);
     for (const ExpectLine& item : view.scenario().expect) {
       const auto line = item.any.empty() ? compiled(item.text, item.place) : nullptr;
@@ -211,6 +217,7 @@ class HarmFinder {
     if (is_cluster_state(*metric_->name.name) && scope == ScopeKind::plain) return check_cluster_state();
     if (is_one_of(kProgressMetrics) && metric_ == &line_->test.left && !is_upper_bound(*line_)) return check_progress();
     if (metric_ != &line_->test.left || !is_upper_bound(*line_) || line_->test.negated) return;
+    check_overdue_sends();
     if (is_range(scope) || scope == ScopeKind::before) return check_range();
     if (scope != ScopeKind::plain && scope != ScopeKind::always && scope != ScopeKind::never) return;
     if (scope == ScopeKind::plain) check_lag();
@@ -273,7 +280,7 @@ class HarmFinder {
       }
     };
     if (const GroupHistory* group = view_.history().group(metric_->name.subject.group)) check(group->gap);
-    for (const std::string& producer : subjects('R')) check(view_.history().producer(view_.find(producer)->index)->gap);
+    for (const std::string& producer : subjects('R')) check(history_of(producer).gap);
   }
 
   void check_range() {
@@ -310,6 +317,51 @@ class HarmFinder {
     return std::nullopt;
   }
 
+  // A latency starts at send(). Its bound must also hold from the time at which the records were due.
+  void check_overdue_sends() {
+    if (!is_one_of(" latency end_to_end first_delivery time_to_processed ") || metric_->name.subject.number) return;
+    const std::vector<std::string> producers = subjects('R');
+    const auto late_sends = [&](const std::string& name) { return history_of(name).late.longest(); };
+    const auto latest = std::max_element(producers.begin(), producers.end(),
+                                         [&](const auto& a, const auto& b) { return late_sends(a) < late_sends(b); });
+    if (latest == producers.end() || late_sends(*latest) < 1s) return;
+    const Value wait = wait_from_due(producers);
+    if (wait.is_none() || holds_for(*line_, wait)) return;
+    try_form("overdue(" + without_instance(*latest) + ") < 1s",
+             {"warning.only.from-send", {{"time", Duration{wait.number}}}}, HarmOwner::own_name);
+  }
+
+  // The line's statistic from the due time. For a group, the time until the acknowledgement stands for its lower bound.
+  Value wait_from_due(const std::vector<std::string>& producers) const {
+    const Subject& subject = metric_->name.subject;
+    const bool has_range = is_range(line_->scope.kind) || line_->scope.kind == ScopeKind::before;
+    const RunInterval range = has_range ? TimeScopes{view_}.interval_of(*line_) : RunInterval{};
+    LatencyHistogram waits;
+    for (const std::string& name : producers) {
+      const ProducerHistory& history = history_of(name);
+      if (has_range) {
+        history.payloads.each([&](PayloadId, const Payload& payload) {
+          if (payload.state == Payload::State::acked && payload.done >= range.from && payload.done <= range.to)
+            for (const RecordRun& run : payload.runs) history.late.add_waits(run, payload.done, waits);
+        });
+      } else {
+        waits.merge(history.latency_from_due ? *history.latency_from_due : history.latency);
+        if (subject.word == "max") waits.add(history.late.longest());  // that record may never have been sent
+      }
+    }
+    // The peak age has the exact maximum of a group, unless the processing takes longer than the line allows.
+    if (const GroupHistory* group = view_.history().group(subject.group);
+        group != nullptr && subject.word == "max" && !has_range &&
+        holds_for(*line_, Value::duration(group->time_to_processed.histogram().max())))
+      for (const ClientRecovery& client : result_.recovery)
+        if (client.client == subject.group) waits.add(client.peak_age);
+    return histogram_statistic(waits, subject.word);
+  }
+
+  const ProducerHistory& history_of(const std::string& producer) const {
+    return *view_.history().producer(view_.find(producer)->index);
+  }
+
   // The peaks of a whole group's lag and backlog come from the summary's figures.
   void check_lag() {
     const std::string& group = metric_->name.subject.group;
@@ -317,7 +369,7 @@ class HarmFinder {
         view_.now() == traffic_end_)
       return;
     if (line_->test.op == Operator::equal) return check_final_backlog();
-    const LagFigures* lag = find_figures(lag_, group);
+    const LagFigures* lag = find_figures(result_.lag, group);
     INVARIANT(lag != nullptr, "each group of the scenario has its lag figures");
     const Message after_traffic{"warning.only.after-traffic", {{"time", time_literal(traffic_end_)}}};
     const std::string peak = "max(" + parts_.left + ")" + parts_.bound;
@@ -397,7 +449,7 @@ class HarmFinder {
   void check_waiting_records() {
     if (!repaired_ || !is_one_of(" failed exceptions ") || !metric_->name.subject.group.empty()) return;
     for (const std::string& producer : subjects('R'))
-      for (const auto& [tp, outages] : view_.history().producer(view_.find(producer)->index)->gap_by_partition)
+      for (const auto& [tp, outages] : history_of(producer).gap_by_partition)
         for (const GapMeter::Window& outage : outages.windows(view_.now()))
           if (outage.begin + 1s < traffic_end_ && outage.end > traffic_end_)
             try_form("partition_gap(" + producer + ") < 1s", {"warning.only.still-waiting"});
@@ -504,7 +556,7 @@ class HarmFinder {
 
   const View& view_;
   const Verdict& verdict_;
-  const Named<LagFigures>& lag_;
+  const Result& result_;
   Instant traffic_end_;
   bool repaired_ = false;       // the settle phase has ended a fault
   bool allows_outage_ = false;  // see allows_outage()
@@ -521,8 +573,8 @@ class HarmFinder {
 
 }  // namespace
 
-std::vector<HiddenHarm> hidden_harms(const View& view, const Verdict& verdict, const Named<LagFigures>& lag) {
-  return HarmFinder{view, verdict, lag}.find();
+std::vector<HiddenHarm> hidden_harms(const View& view, const Verdict& verdict, const Result& result) {
+  return HarmFinder{view, verdict, result}.find();
 }
 
 }  // namespace kafkasim::sim

@@ -69,7 +69,7 @@ void fail_missed_harms(const View& view, const Verdict& verdict, Result& result)
     if (const auto* expect = entry.get_if<verbs::Expect>())
       for (const ExpectLine& item : expect->lines) add(item, &entry);
   for (const ExpectLine& item : view.scenario().expect) add(item, nullptr);
-  for (const HiddenHarm& harm : hidden_harms(view, verdict, result.lag)) {
+  for (const HiddenHarm& harm : hidden_harms(view, verdict, result)) {
     if (harm.own)
       misses.try_emplace({harm.warning.place.line, harm.text}, harm);
     else

@@ -38,7 +38,7 @@ struct HiddenHarm {
   std::string text{};            // of the line
 };
 /// hidden_harm.cpp defines it.
-std::vector<HiddenHarm> hidden_harms(const View& view, const Verdict& verdict, const Named<LagFigures>& lag);
+std::vector<HiddenHarm> hidden_harms(const View& view, const Verdict& verdict, const Result& result);
 
 /// Adds the times that are too short because the traffic ended first. cut_off_times.cpp defines it.
 void warn_of_cut_off_times(const View& view, const Verdict& verdict, std::vector<RunWarning>& warnings);

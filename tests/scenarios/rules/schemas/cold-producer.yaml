@@ -13,4 +13,4 @@ expect:
   - stopped: exceptions(p, SerializationException) == 1
   - frozen: ["exceptions(p, TimeoutException) == 1", "blocked(p, max) between 239s and 248s"]
   - isolated: exceptions(p, TimeoutException) == 1
-  - short-freeze: ["acked(p) == 1", "blocked(p, max) between 19s and 21s"]
+  - short-freeze: ["acked(p) == 1", "blocked(p, max) between 19s and 21s", "latency(p, max) between 20s and 21s"]

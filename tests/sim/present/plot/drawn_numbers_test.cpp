@@ -88,15 +88,19 @@ void check_flow(const FlowData& flow, const JsonValue& result) {
   }
 }
 
-// The age can exceed the summary's figure only if some records are never finished.
+// The age can exceed the summary's figure only if some records are never finished, or by the time for which a send was
+// overdue.
 void check_age(const FlowData& flow, const RunData& run) {
+  double overdue = 0;
+  for (const FigureValue& value : run.figures)
+    if (value.figure == Figure::overdue) overdue = std::max(overdue, static_cast<double>(value.amount) / 1e9);
   for (const FigureValue& value : run.figures) {
     if (value.figure != Figure::max_time_to_processed || value.client != flow.name || flow.age_until != "processed")
       continue;
     const double peak = static_cast<double>(value.amount) / 1e9;
     CHECK(highest(flow.age) >= peak - 1e-5);
     if (flow.outcomes.empty() && flow.start_up_end == 0 && flow.waiting.back().at(FlowData::in_log) == 0)
-      CHECK(highest(flow.age) == Approx(peak).margin(1e-5));
+      CHECK(highest(flow.age) == Approx(peak).margin(overdue + 1e-5));
   }
 }
 

@@ -130,6 +130,11 @@ TEST_CASE("the time in a blocked send() is marked, and so are the records that f
   CHECK_THAT(period_of(run, "failed").label, Catch::Contains(run.result["records"]["p"]["failed"].text()));
 }
 
+TEST_CASE("the age of an overdue record counts from its due time", "[flow]") {
+  const RunData run = record("", "{ at: 10s, freeze: p, for: 5s }").at(0);
+  for (const FlowData& flow : run.flows) CHECK(highest(flow.age) == Approx(5).margin(0.1));
+}
+
 TEST_CASE("the latency has dots only if slow and fast records alternate", "[flow][soak]") {
   struct Row {
     const char *key, *timeline;

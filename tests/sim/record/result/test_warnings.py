@@ -149,6 +149,10 @@ FREEZE = "id: f, at: 10s, freeze: broker 1, for: 6s"
 SLOW = "at: 5s, slow: g, process: 200ms"
 IMPATIENT = {
     "producers": "{ p: { topic: t, rate: 10/s, config: { request.timeout.ms: 1000, delivery.timeout.ms: 3000 } } }"}
+# Half of the traffic passes for 8 s. A record waits up to 2 s from send(), and up to 4 s from its due time.
+NARROW = "id: f, at: 1s, degrade: p, bandwidth: 1MB/s, for: 8s"
+SMALL_BUFFER = {"duration": "12s",
+                "producers": "{ p: { topic: t, rate: 100/s, value.size: 20KB, config: { buffer.memory: 2000000 } } }"}
 TWO_DOWN = "at: 5s, crash: [broker 2, broker 3]"
 
 # The timeline, an expectation that is true as written, the suggested form, and other keys.
@@ -175,6 +179,10 @@ OWN_HARM = [
     (SLOW, "unread(g) < 10", "max(unread(g)) < 10", {}),
     (SLOW, "committed_time_lag(g) < 8s", "max(committed_time_lag(g)) < 8s", {}),
     (SLOW, "committed_lag(g) == 0", "lag(g) <= 11 at 30s", {}),
+    (NARROW, "latency(p, max) < 3500ms", "overdue(p) < 1s", SMALL_BUFFER),
+    (NARROW, "latency(p, p99) < 3500ms after f", "overdue(p) < 1s", SMALL_BUFFER),
+    (NARROW, "end_to_end(g, p99) < 3500ms", "overdue(p) < 1s", SMALL_BUFFER),
+    (NARROW, "time_to_processed(g, max) < 3500ms", "overdue(p) < 1s", SMALL_BUFFER),
 ]
 OTHER_HARM = [
     ("at: 5s, crash: broker 1, for: 9s", "lost() == 0", "lost_unacked() == 0", IMPATIENT),
@@ -188,6 +196,15 @@ OTHER_HARM = [
     ("at: 9s, crash: g, for: 1s", "duplicated() == 0", "processed_again(g) == 0", {}),
     ("at: 5s, pause: g; at: 9s, seek: g, to: end; resume: g", "lost() == 0", "skipped(g) == 0", {}),
 ]
+
+
+@pytest.mark.parametrize("lines", [
+    ["latency(p, max) < 4500ms", "time_to_processed(g, max) < 4500ms", "latency(p, p25) < 3s"],
+    ["latency(p, max) < 3s", "overdue(p) < 4s"],
+])
+def test_a_latency_passes_if_it_holds_from_the_due_time_or_the_wait_is_accepted(lines):
+    write(NARROW, lines, **SMALL_BUFFER)
+    run()
 
 
 @pytest.mark.parametrize(("timeline", "line", "suggestion", "keys"), OWN_HARM)

@@ -31,7 +31,7 @@ const std::vector<std::string> kLines = {
     "sent(checkout) == 0", "acked(orders) == 0", "failed(orders-0) == 0", "failed_in_log() == 0",
     "indeterminate(checkout, orders-1) == 0", "in_log(checkout) == 0", "lost() == 0", "lost_unacked(checkout) == 0",
     "removed(orders) == 0", "duplicated(checkout) == 0", "reordered(checkout) == 0", "reordered(checkout, key) == 0",
-    "split_keys(checkout) == 0", "not_taken(checkout) == 0", "throughput(checkout) > 100/s",
+    "split_keys(checkout) == 0", "not_taken(checkout) == 0", "throughput(checkout) > 100/s", "overdue(checkout) < 1s",
     // producers
     "errors(checkout) == 0", "errors(checkout, NOT_ENOUGH_REPLICAS) == 0", "errors(billing) == 0",
     "errors(billing/1, UNKNOWN_MEMBER_ID) == 0", "errors(broker 1, DUPLICATE_BROKER_REGISTRATION) == 0",

@@ -113,6 +113,19 @@ TEST_CASE("the peak age is the longest wait of a record", "[recovery]") {
     }
 }
 
+TEST_CASE("the age of a record behind a blocked send() counts from its due time", "[recovery]") {
+  // The link carries half of the traffic for 8 s, so the last of its records was due 4 s before. The buffer holds the
+  // records of 1 s, which need 2 s on that link.
+  const Result result = run(
+      "duration: 15s\n" + kGroup +
+      "producers: { p: { topic: t, rate: 100/s, value.size: 20KB, config: { buffer.memory: 2000000 } } }\n"
+      "timeline: [{ at: 1s, degrade: p, bandwidth: 1MB/s, for: 8s }]");
+  CHECK(is_near(time_of(result, Figure::peak_age, "p"), 4s));
+  CHECK(is_near(time_of(result, Figure::peak_age, "g"), 4s));
+  CHECK(is_near(time_of(result, Figure::overdue, "p"), 3s));
+  CHECK(is_near(time_of(result, Figure::max_latency, "p"), 2s));
+}
+
 TEST_CASE("the end of the traffic never shortens a recovery", "[recovery]") {
   const struct {
     const char *name, *client;

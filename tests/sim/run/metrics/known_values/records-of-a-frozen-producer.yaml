@@ -7,4 +7,5 @@ timeline: [{ at: 10s, freeze: [p, poisson] }]
 expect:
   - sent(p) == 10000
   - not_taken(p) == 10000
+  - overdue(p) between 9990ms and 10s
   - not_taken(poisson) between 850 and 1150
