@@ -13,7 +13,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/commands/cli/command_line.hpp"
@@ -367,13 +366,6 @@ class Drill {
 
 }  // namespace
 
-int drill_command(const DrillOptions& options, const Terminal& terminal) {
-  try {
-    return Drill{options, terminal}.run();
-  } catch (const InvariantViolation& violation) {
-    terminal.err << "kafkasim: internal error: " << violation.what() << "\n";
-    return exit_code::broken;
-  }
-}
+int drill_command(const DrillOptions& options, const Terminal& terminal) { return Drill{options, terminal}.run(); }
 
 }  // namespace kafkasim::sim

@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/invariant.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
@@ -223,12 +222,7 @@ class Explorer {
 }  // namespace
 
 int explore_command(const ExploreOptions& options, const Terminal& terminal) {
-  try {
-    return Explorer{options, terminal}.run();
-  } catch (const InvariantViolation& violation) {
-    terminal.err << "kafkasim: internal error: " << violation.what() << "\n";
-    return exit_code::broken;
-  }
+  return Explorer{options, terminal}.run();
 }
 
 }  // namespace kafkasim::sim

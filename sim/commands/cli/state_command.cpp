@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <ostream>
 
-#include "core/base/invariant.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/inspected_runs.hpp"
 #include "sim/commands/cli/interrupt.hpp"
@@ -132,17 +131,11 @@ int state_command(const WhyOptions& options, const Terminal& terminal) {
   if (!runs) return exit_code::usage;
   if (const Scenario& first = *runs->variants.front(); first.repeated_stop && at.value > *first.duration)
     return reject_state(terminal, say("state.after-stop", {{"time", options.at}, {"stop", stop_time(first)}}));
-  try {
-    const std::vector<GroupSpec>& groups = runs->variants.front()->consumers;
-    const bool share = std::any_of(groups.begin(), groups.end(), [&](const GroupSpec& group) {
-      return group.share() && group.name == options.group;
-    });
-    const auto show = options.group.empty() || share ? show_state : describe_group;
-    return show(options, runs->variants.front(), kStart + at.value, terminal);
-  } catch (const InvariantViolation& violation) {
-    terminal.err << "kafkasim: internal error: " << violation.what() << "\n";
-    return exit_code::broken;
-  }
+  const std::vector<GroupSpec>& groups = runs->variants.front()->consumers;
+  const bool share = std::any_of(groups.begin(), groups.end(),
+                                 [&](const GroupSpec& group) { return group.share() && group.name == options.group; });
+  const auto show = options.group.empty() || share ? show_state : describe_group;
+  return show(options, runs->variants.front(), kStart + at.value, terminal);
 }
 
 }  // namespace kafkasim::sim

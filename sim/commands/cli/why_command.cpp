@@ -3,11 +3,9 @@
 #include <filesystem>
 #include <memory>
 #include <ostream>
-#include <set>
 #include <tuple>
 #include <utility>
 
-#include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/inspected_runs.hpp"
@@ -542,30 +540,25 @@ std::string with_verdict(std::string object, const std::optional<TestVerdict>& v
 }  // namespace
 
 int why_command(const WhyOptions& given, const Terminal& terminal) {
-  try {
-    WhyOptions options = given;
-    const std::optional<TestVerdict> verdict = read_test_verdict(options.file);
-    if (verdict) options.file = (std::filesystem::path{options.file} / verdict->runs.front()).string();
-    std::optional<InspectedRuns> runs = load_inspected(options, terminal);
-    if (!runs) return exit_code::usage;
-    WhyCommand command{options, std::move(*runs), terminal};
-    std::optional<Answer> answer = command.answer();
-    stop_if_interrupted();
-    if (answer) answer->caveat = command.caveat();
-    if (verdict && !options.json) terminal.out << verdict_text(*verdict, static_cast<std::size_t>(terminal.columns));
-    if (!options.json && !command.caveat().empty())
-      terminal.out << say("why.caveat", {{"caveat", command.caveat()}}) << "\n";
-    if (!answer)
-      terminal.out << (options.json ? with_verdict(command.no_answer_json(), verdict)
-                                    : command.no_answer_text() + "\n" + command.advice_text());
-    else
-      command.finish(*answer);
-    if (answer && options.json) terminal.out << with_verdict(answer_json(*answer), verdict);
-    return exit_code::holds;
-  } catch (const InvariantViolation& violation) {
-    terminal.err << "kafkasim: internal error: " << violation.what() << "\n";
-    return exit_code::broken;
-  }
+  WhyOptions options = given;
+  const std::optional<TestVerdict> verdict = read_test_verdict(options.file);
+  if (verdict) options.file = (std::filesystem::path{options.file} / verdict->runs.front()).string();
+  std::optional<InspectedRuns> runs = load_inspected(options, terminal);
+  if (!runs) return exit_code::usage;
+  WhyCommand command{options, std::move(*runs), terminal};
+  std::optional<Answer> answer = command.answer();
+  stop_if_interrupted();
+  if (answer) answer->caveat = command.caveat();
+  if (verdict && !options.json) terminal.out << verdict_text(*verdict, static_cast<std::size_t>(terminal.columns));
+  if (!options.json && !command.caveat().empty())
+    terminal.out << say("why.caveat", {{"caveat", command.caveat()}}) << "\n";
+  if (!answer)
+    terminal.out << (options.json ? with_verdict(command.no_answer_json(), verdict)
+                                  : command.no_answer_text() + "\n" + command.advice_text());
+  else
+    command.finish(*answer);
+  if (answer && options.json) terminal.out << with_verdict(answer_json(*answer), verdict);
+  return exit_code::holds;
 }
 
 }  // namespace kafkasim::sim
