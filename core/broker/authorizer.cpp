@@ -1,6 +1,5 @@
 #include "core/broker/authorizer.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "core/broker/permissions.hpp"

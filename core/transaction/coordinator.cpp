@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/invariant.hpp"
-
 namespace kafkasim::core {
 
 TransactionCoordinator::TransactionCoordinator(CataloguePtr catalogue, const BrokerConfig& config)

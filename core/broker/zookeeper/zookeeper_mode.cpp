@@ -3,7 +3,6 @@
 
 #include <utility>
 
-#include "core/base/invariant.hpp"
 #include "core/broker/broker.hpp"
 
 namespace kafkasim::core {

@@ -1,6 +1,5 @@
 // ConsumerGroupHeartbeat in the member: when it is sent, what it carries, and what its response does (C-59, C-60, C-67
 // to C-69).
-#include <algorithm>
 
 #include "core/client/consumer/consumer_membership.hpp"
 #include "core/network/exponential_backoff.hpp"

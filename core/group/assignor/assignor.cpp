@@ -1,6 +1,6 @@
 #include "core/group/assignor/assignor.hpp"
 
-#include <algorithm>
+#include "core/base/lookup.hpp"
 
 namespace kafkasim::core {
 
@@ -14,8 +14,7 @@ const std::vector<Assignor>& assignors() {
 
 const Assignor* find_assignor(std::string_view name) {
   const auto& all = assignors();
-  const auto found = std::find_if(all.begin(), all.end(), [name](const Assignor& one) { return one.name == name; });
-  return found == all.end() ? nullptr : &*found;
+  return find_element(all, [name](const Assignor& one) { return one.name == name; });
 }
 
 }  // namespace kafkasim::core

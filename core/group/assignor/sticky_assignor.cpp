@@ -1,6 +1,5 @@
 // The `sticky` and `cooperative-sticky` assignors (KIP-54, KIP-429). They balance the assignment first, and then move
 // as few partitions as possible.
-#include <algorithm>
 
 #include "core/base/stable_order.hpp"
 #include "core/group/assignor/assignor.hpp"

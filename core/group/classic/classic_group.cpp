@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/base/lookup.hpp"
 
 namespace kafkasim::core {
 namespace {
@@ -167,10 +168,7 @@ void ClassicGroup::on_deadline(const DeadlineKey& key, GroupStep& step) {
   }
 }
 
-const GroupMember* ClassicGroup::member(const MemberId& id) const {
-  const auto found = members_.find(id);
-  return found == members_.end() ? nullptr : &found->second;
-}
+const GroupMember* ClassicGroup::member(const MemberId& id) const { return find_value(members_, id); }
 
 std::optional<Instant> ClassicGroup::unused_since(TopicId topic, Instant committed) const {
   if (protocol_type_.empty()) return committed;  // commits without membership

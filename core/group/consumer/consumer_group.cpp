@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "core/base/invariant.hpp"
+#include "core/base/lookup.hpp"
 #include "core/coordinator/java_hash.hpp"
 #include "core/protocol/catalogue.hpp"
 
@@ -142,15 +143,9 @@ ConsumerGroup::State ConsumerGroup::state() const {
   return at_target != stable_members_.end() && at_target->second == size() ? State::stable : State::reconciling;
 }
 
-const ConsumerMember* ConsumerGroup::member(const MemberId& id) const {
-  const auto found = members_.find(id);
-  return found == members_.end() ? nullptr : &found->second;
-}
+const ConsumerMember* ConsumerGroup::member(const MemberId& id) const { return find_value(members_, id); }
 
-const MemberId* ConsumerGroup::owner(TopicPartition partition) const {
-  const auto found = owners_.find(partition);
-  return found == owners_.end() ? nullptr : &found->second;
-}
+const MemberId* ConsumerGroup::owner(TopicPartition partition) const { return find_value(owners_, partition); }
 
 std::vector<TopicId> ConsumerGroup::topics_of(const ConsumerMemberMetadata& metadata) const {
   const auto pattern = resolved_.find(metadata.pattern.text);

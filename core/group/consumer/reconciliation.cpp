@@ -1,7 +1,6 @@
 #include "core/group/consumer/reconciliation.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace kafkasim::core {
 namespace {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/record/recorder/activity.hpp"
@@ -232,9 +233,7 @@ class ShareAnalysis {
                            .steps = {{StepKind::outcome, {"reason.share.offsets-reused"}}},
                            .partition = tp};
     for (const Finding& loss : analyzer_.findings) {
-      if (loss.kind != SymptomKind::lost ||
-          std::find(loss.partitions.begin(), loss.partitions.end(), tp) == loss.partitions.end())
-        continue;
+      if (loss.kind != SymptomKind::lost || !has_element(loss.partitions, tp)) continue;
       finding.stamp = loss.stamp;
       finding.explanation.append(loss.explanation);
       break;

@@ -1,5 +1,4 @@
 // Predicates on the optional parts of a short cause. cause_predicates.cpp checks its events.
-#include <algorithm>
 
 #include "sim/analysis/claims/clause_arguments.hpp"
 #include "sim/run/history/history.hpp"

@@ -1,6 +1,7 @@
 // Checks the short causes of a wait against the recorded events. Each time in such a sentence is that of an event.
 #include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/claims/predicates.hpp"
 #include "sim/record/facts/control_facts.hpp"
@@ -46,10 +47,6 @@ HostIndex process(In in, std::string_view argument = "host") {
 BrokerId broker(In in, const std::string& name) {
   const std::optional<HostIndex> found = in.run.host(name);
   return found ? in.run.facts.hosts[*found].broker : BrokerId{};
-}
-
-bool has(const std::vector<BrokerId>& brokers, BrokerId id) {
-  return std::count(brokers.begin(), brokers.end(), id) > 0;
 }
 
 const PartitionFacts& partition_facts(In in) {
@@ -122,7 +119,7 @@ bool was_cut(In in) {
 bool lost_role(In in) {
   const BrokerId id = broker(in, first_name(in.clause, "host"));
   const auto holds = [&](const PartitionRegistration& state) {
-    return in.operand == "leader" ? state.leader == id : has(state.isr, id);
+    return in.operand == "leader" ? state.leader == id : has_element(state.isr, id);
   };
   const bool expires = in.clause.find("expiry") != nullptr || in.clause.find("restart") != nullptr;
   for (const PartitionFact& fact : changes(in))
@@ -148,7 +145,7 @@ bool kept_role(In in) {
   Instant last_change = kEarliest;
   for (const PartitionFact& fact : changes(in)) {
     if (!is_during(fact.stamp.at)) continue;
-    if (in.operand == "leader" ? fact.change.after.leader != id : !has(fact.change.after.isr, id)) return false;
+    if (in.operand == "leader" ? fact.change.after.leader != id : !has_element(fact.change.after.isr, id)) return false;
     last_change = fact.stamp.at;
   }
   bool has_stated_end = in.clause.find("deleted") == nullptr;
@@ -172,8 +169,9 @@ bool was_unavailable(In in) {
     if (first != nullptr && !holds) return is_time(in, "to", fact.stamp.at);
     if (first == nullptr && holds && is_time(in, "from", fact.stamp.at)) first = &fact;
     if (first == nullptr) continue;
-    if (has(after.isr, broker(in, first_name(in.clause, "missing")))) return false;
-    if (in.clause.find("last") != nullptr && !has(first->change.before.isr, broker(in, first_name(in.clause, "last"))))
+    if (has_element(after.isr, broker(in, first_name(in.clause, "missing")))) return false;
+    if (in.clause.find("last") != nullptr &&
+        !has_element(first->change.before.isr, broker(in, first_name(in.clause, "last"))))
       return false;
   }
   return first != nullptr && is_time(in, "to", kNever);

@@ -1,7 +1,6 @@
 #include "sim/analysis/claims/clause_arguments.hpp"
 
-#include <algorithm>
-
+#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -118,7 +117,7 @@ std::vector<TopicPartition> partition_scope(In in) {
 }
 
 bool is_in_scope(const std::vector<TopicPartition>& scope, TopicPartition tp) {
-  return scope.empty() || std::find(scope.begin(), scope.end(), tp) != scope.end();
+  return scope.empty() || has_element(scope, tp);
 }
 
 std::int32_t group_in(In in) {

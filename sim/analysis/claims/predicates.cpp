@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/analysis/claims/clause_arguments.hpp"
@@ -21,9 +22,6 @@ bool any(const Range& range, const Test& test) {
 
 std::optional<HostIndex> host_in(In in) { return in.run.host(name_in(in, in.operand)); }
 BrokerId broker_in(In in) { return host_in(in) ? in.run.facts.hosts[*host_in(in)].broker : BrokerId{}; }
-bool has(const std::vector<BrokerId>& brokers, BrokerId id) {
-  return std::count(brokers.begin(), brokers.end(), id) > 0;
-}
 
 // --- Hosts
 
@@ -180,9 +178,9 @@ using State = const PartitionRegistration&;
 bool leads(In in, State state) { return state.leader == broker_in(in); }
 bool does_not_lead(In in, State state) { return state.leader != broker_in(in); }
 bool has_no_leader(In /*in*/, State state) { return !state.leader.known(); }
-bool is_replica(In in, State state) { return has(state.replicas, broker_in(in)); }
-bool is_in_isr(In in, State state) { return has(state.isr, broker_in(in)); }
-bool is_outside_isr(In in, State state) { return !has(state.isr, broker_in(in)); }
+bool is_replica(In in, State state) { return has_element(state.replicas, broker_in(in)); }
+bool is_in_isr(In in, State state) { return has_element(state.isr, broker_in(in)); }
+bool is_outside_isr(In in, State state) { return !has_element(state.isr, broker_in(in)); }
 bool has_isr_size(In in, State state) { return std::ssize(state.isr) == number_in(in, in.operand); }
 bool has_one_replica(In /*in*/, State state) { return state.replicas.size() == 1; }
 bool is_reassigned(In /*in*/, State state) { return !state.adding.empty() || !state.removing.empty(); }
@@ -190,7 +188,7 @@ bool is_reassigned(In /*in*/, State state) { return !state.adding.empty() || !st
 bool has_removed_replica(In in, State state) {
   for (const Impairment& fault : in.run.facts.impairments)
     if (fault.entry && in.run.view.scenario().timeline[*fault.entry].is<verbs::RemoveBroker>() &&
-        has(state.replicas, in.run.facts.hosts[fault.host].broker))
+        has_element(state.replicas, in.run.facts.hosts[fault.host].broker))
       return true;
   return false;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/base/lookup.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "sim/record/facts/control_facts.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
@@ -79,10 +80,7 @@ TopicPartition RunStates::partition(const std::string& printed) const {
   return tp;
 }
 
-std::int32_t RunStates::group(const std::string& name) const {
-  const auto found = groups_.find(name);
-  return found == groups_.end() ? -1 : found->second;
-}
+std::int32_t RunStates::group(const std::string& name) const { return value_or(groups_, name, -1); }
 
 bool RunStates::has_fault(HostIndex host, ImpairmentKind kind, Instant at) const {
   return std::any_of(faults_of(host).begin(), faults_of(host).end(), [&](const Impairment* fault) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "sim/commands/apptest/cure_choice.hpp"
 #include "sim/commands/apptest/cures.hpp"
 #include "sim/commands/apptest/outputs.hpp"
@@ -37,9 +38,7 @@ class BugFinder {
     unwitnessed();
     if (run_.fault_at) processes();
     check();
-    std::erase_if(bugs_, [this](const Bug& bug) {
-      return std::count(options_.ignored.begin(), options_.ignored.end(), bug.id) > 0;
-    });
+    std::erase_if(bugs_, [this](const Bug& bug) { return has_element(options_.ignored, bug.id); });
     return bugs_;
   }
 

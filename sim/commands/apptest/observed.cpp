@@ -7,6 +7,8 @@
 #include <span>
 #include <sstream>
 
+#include "core/base/has_element.hpp"
+#include "core/base/lookup.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
@@ -85,14 +87,10 @@ bool ObservedApplication::is_at_least_once_worker() const {
   return name == kWorkerName && (*this)["committed_transactions"] == 0;
 }
 
-bool ObservedApplication::has_group(const std::string& group) const {
-  return std::count(groups.begin(), groups.end(), group) > 0;
-}
+bool ObservedApplication::has_group(const std::string& group) const { return has_element(groups, group); }
 
 const ObservedTopic* ObservedApplication::output(const std::string& topic) const {
-  const auto found =
-      std::find_if(outputs.begin(), outputs.end(), [&](const ObservedTopic& other) { return other.name == topic; });
-  return found == outputs.end() ? nullptr : &*found;
+  return find_element(outputs, [&](const ObservedTopic& other) { return other.name == topic; });
 }
 
 std::int64_t ObservedGroup::unfinished() const {
@@ -102,9 +100,8 @@ std::int64_t ObservedGroup::unfinished() const {
 }
 
 const ObservedApplication* Observed::find(std::string_view name) const {
-  const auto found = std::find_if(applications.begin(), applications.end(),
-                                  [name](const ObservedApplication& application) { return application.name == name; });
-  return found == applications.end() ? nullptr : &*found;
+  return find_element(applications,
+                      [name](const ObservedApplication& application) { return application.name == name; });
 }
 
 std::int64_t Observed::input_of(std::size_t application) const {

@@ -5,6 +5,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
@@ -135,24 +136,21 @@ std::string report_text(const TestReport& report, std::size_t columns, bool colo
     if (untested.empty() || untested.back().first != result.detail) untested.push_back({result.detail, {}});
     untested.back().second.push_back(result.schedule.name);
   }
-  const auto listed = [](const std::vector<std::string>& names) {
-    std::string text;
-    for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
-    return text;
-  };
-  if (!passed.empty()) lines.add(style(Colour::green, "ok") + "    ", kStatusWidth, listed(passed));
+  if (!passed.empty()) lines.add(style(Colour::green, "ok") + "    ", kStatusWidth, joined(passed, ", "));
   if (!reported.empty())
-    lines.add(style(Colour::green, "ok") + "    ", kStatusWidth, say("test.reported", {{"names", listed(reported)}}));
+    lines.add(style(Colour::green, "ok") + "    ", kStatusWidth,
+              say("test.reported", {{"names", joined(reported, ", ")}}));
   for (const auto& [why, names] : untested)
-    lines.add("--    ", kStatusWidth, say("test.not-tested", {{"names", listed(names)}, {"why", why}}));
+    lines.add("--    ", kStatusWidth, say("test.not-tested", {{"names", joined(names, ", ")}, {"why", why}}));
   std::vector<std::string> reasons;
   for (const LeftOut& first : report.left_out) {
     if (std::count(reasons.begin(), reasons.end(), first.reason.text()) > 0) continue;
     std::vector<std::string> kinds;
     for (const LeftOut& other : report.left_out)
       if (other.reason == first.reason) kinds.push_back(other.kind);
-    lines.add("--    ", kStatusWidth,
-              say("test.left-out", {{"names", listed(kinds)}, {"why", reasons.emplace_back(first.reason.text())}}));
+    lines.add(
+        "--    ", kStatusWidth,
+        say("test.left-out", {{"names", joined(kinds, ", ")}, {"why", reasons.emplace_back(first.reason.text())}}));
   }
   for (const std::string& note : report.notes) lines.add("note  ", kStatusWidth, note);
   if (!report.error.empty()) lines.add(style(Colour::red, "ERROR") + " ", kStatusWidth, report.error);

@@ -4,6 +4,7 @@
 #include <ostream>
 #include <set>
 
+#include "core/base/lookup.hpp"
 #include "core/group/assignor/assignor.hpp"
 #include "core/group/consumer/server_assignor.hpp"
 #include "sim/commands/cli/command_line.hpp"
@@ -114,9 +115,7 @@ struct AssignInput {
   }
 
   const AssignorTopic* find(const std::string& name) const {
-    for (const AssignorTopic& topic : topics)
-      if (topic.name == name) return &topic;
-    return nullptr;
+    return find_element(topics, [&](const AssignorTopic& topic) { return topic.name == name; });
   }
 
   bool fail(std::string text) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <utility>
 
 #include "sim/commands/engine/challenge_json.hpp"
 #include "sim/commands/runner/recorded_run.hpp"

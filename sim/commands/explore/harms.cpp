@@ -1,7 +1,5 @@
 #include "sim/commands/explore/harms.hpp"
 
-#include <utility>
-
 #include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/analysis/problems/problem_ranks.hpp"
 #include "sim/record/recorder/lag_meter.hpp"

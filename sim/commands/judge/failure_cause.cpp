@@ -1,7 +1,6 @@
 #include "sim/commands/judge/failure_cause.hpp"
 
-#include <algorithm>
-
+#include "core/base/has_element.hpp"
 #include "sim/commands/judge/measured_text.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -21,8 +20,7 @@ constexpr std::pair<std::string_view, ClauseType> kCountedEvents[] = {
 bool names_subject(const Message& message, const std::string& subject) {
   if (subject.empty()) return true;
   for (const char* key : {"group", "partition", "partitions"})
-    if (const MessageArgument* argument = message.find(key))
-      return std::count(argument->names.begin(), argument->names.end(), subject) > 0;
+    if (const MessageArgument* argument = message.find(key)) return has_element(argument->names, subject);
   return false;
 }
 

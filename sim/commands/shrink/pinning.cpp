@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <span>
-#include <utility>
 
 #include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"

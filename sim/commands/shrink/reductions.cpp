@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
 #include "sim/common/util/median.hpp"
 #include "sim/scenario/literals/spec_parser.hpp"
@@ -53,9 +54,7 @@ TreeEdit replacement(const TreeValue& value, Node node) {
   return [path = value.path, node = std::move(node)](Node& root) { node_at(root, path) = node; };
 }
 
-bool is_any_of(std::string_view key, std::initializer_list<std::string_view> keys) {
-  return std::find(keys.begin(), keys.end(), key) != keys.end();
-}
+bool is_any_of(std::string_view key, std::initializer_list<std::string_view> keys) { return has_element(keys, key); }
 
 std::size_t entry_count(const Node& root) {
   const Node* timeline = root.find("timeline");

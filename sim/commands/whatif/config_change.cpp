@@ -8,6 +8,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "sim/commands/whatif/design_values.hpp"
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/commands/whatif/fix_table.hpp"
@@ -66,7 +67,7 @@ PlaceholderValues timeline_placeholders(const Scenario& scenario) {
 
 std::string first_group_of(const std::string& topic, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers)
-    if (std::count(group.topics.begin(), group.topics.end(), topic) > 0) return group.name;
+    if (has_element(group.topics, topic)) return group.name;
   return "";
 }
 
@@ -246,16 +247,13 @@ class Placeholders {
     return "";
   }
   bool shares_topic(const ProducerSpec& producer) const {
-    return std::any_of(producer.topics.begin(), producer.topics.end(), [&](const std::string& topic) {
-      return std::find(group_->topics.begin(), group_->topics.end(), topic) != group_->topics.end();
-    });
+    return std::any_of(producer.topics.begin(), producer.topics.end(),
+                       [&](const std::string& topic) { return has_element(group_->topics, topic); });
   }
   // The name of a topic that has no producer, and so can serve as a dead letter topic.
   std::string unused_topic() const {
     for (const TopicSpec& topic : *topics_) {
-      const auto writes = [&](const ProducerSpec& producer) {
-        return std::find(producer.topics.begin(), producer.topics.end(), topic.name) != producer.topics.end();
-      };
+      const auto writes = [&](const ProducerSpec& producer) { return has_element(producer.topics, topic.name); };
       if (std::none_of(producers_->begin(), producers_->end(), writes)) return topic.name;
     }
     return "";

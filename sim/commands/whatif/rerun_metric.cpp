@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "sim/analysis/problems/problem_kinds.hpp"
-#include "sim/common/text/number_format.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/scenario/model/scenario.hpp"
 

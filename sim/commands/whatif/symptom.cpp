@@ -1,11 +1,11 @@
 #include "sim/commands/whatif/symptom.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <functional>
 #include <utility>
 
+#include "core/base/lookup.hpp"
 #include "core/base/time.hpp"
 #include "sim/analysis/causes/operations/store_counts.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -265,10 +265,8 @@ bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
 
 const ExpectationResult* expectation_of(const Result& result, const Symptom& symptom) {
   if (!symptom.expectation) return nullptr;
-  const auto found =
-      std::find_if(result.expectations.begin(), result.expectations.end(),
-                   [&](const ExpectationResult& expectation) { return expectation.text == symptom.expected; });
-  return found == result.expectations.end() ? nullptr : &*found;
+  return find_element(result.expectations,
+                      [&](const ExpectationResult& expectation) { return expectation.text == symptom.expected; });
 }
 
 std::string expectation_value(const Result& result, const Symptom& symptom) {

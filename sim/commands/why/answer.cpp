@@ -1,7 +1,6 @@
 #include "sim/commands/why/answer.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problems.hpp"

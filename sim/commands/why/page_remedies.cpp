@@ -1,7 +1,5 @@
 #include "sim/commands/why/page_remedies.hpp"
 
-#include <utility>
-
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/why/answer_text.hpp"
 #include "sim/commands/why/page_causes.hpp"

@@ -1,6 +1,5 @@
 #include "sim/commands/why/record_events.hpp"
 
-#include <algorithm>
 #include <charconv>
 
 #include "core/base/error_code.hpp"

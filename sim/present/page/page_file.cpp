@@ -6,6 +6,7 @@
 #include "core/base/invariant.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/page/assets.hpp"
 #include "sim/present/page/page_charts.hpp"
 #include "sim/present/page/page_figures.hpp"
@@ -16,30 +17,11 @@ namespace {
 constexpr std::string_view kGenerator = "<meta name=\"generator\" content=\"kafkasim\">";
 
 std::string html_escaped(std::string_view text) {
-  std::string html;
-  for (const char c : text) {
-    if (c == '<')
-      html += "&lt;";
-    else if (c == '&')
-      html += "&amp;";
-    else
-      html += c;
-  }
-  return html;
+  return with_all_replaced(with_all_replaced(text, "&", "&amp;"), "<", "&lt;");
 }
 
 // Escapes each '<', so that the JSON cannot close the script element that contains it.
-std::string script_escaped(std::string_view json) {
-  std::string text;
-  text.reserve(json.size());
-  for (const char c : json) {
-    if (c == '<')
-      text += "\\u003c";
-    else
-      text += c;
-  }
-  return text;
-}
+std::string script_escaped(std::string_view json) { return with_all_replaced(json, "<", "\\u003c"); }
 
 void write_files(JsonWriter& json, const std::vector<PageSource>& files) {
   json.begin_array();

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
-#include <limits>
 
 #include "core/base/invariant.hpp"
 #include "sim/common/text/number_format.hpp"

@@ -6,6 +6,7 @@
 
 #include "sim/common/text/renamed.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/plot/chart/chart_builder.hpp"
 #include "sim/present/plot/chart/header.hpp"
 #include "sim/present/plot/draw/chart_slide.hpp"
@@ -33,9 +34,7 @@ void check_clients(const std::vector<RunData>& runs, const SlideOptions& options
     const SlideOptions chosen{.clients = {client}};
     if (std::any_of(known.begin(), known.end(), [&](const std::string& name) { return chosen.includes(name); }))
       continue;
-    std::string list;
-    for (const std::string& name : known) list += (list.empty() ? "" : ", ") + name;
-    throw OutputError{"--client: there is no client '" + client + "'; the clients are: " + list};
+    throw OutputError{"--client: there is no client '" + client + "'; the clients are: " + joined(known, ", ")};
   }
 }
 

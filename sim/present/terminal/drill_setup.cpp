@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/record/recorder/labels.hpp"
@@ -62,8 +63,8 @@ void add_settings(const Config& config, const Rules& rules, const SetupSource& s
   };
   for (const auto& setting : setting_values(config))
     if (is_mentioned(source.question, setting.first) ||
-        (std::find(defaults.begin(), defaults.end(), setting) == defaults.end() &&
-         source.file.find(setting.first) != std::string_view::npos && setting.first != "auto.offset.reset"))
+        (!has_element(defaults, setting) && source.file.find(setting.first) != std::string_view::npos &&
+         setting.first != "auto.offset.reset"))
       facts.push_back(setting_fact(setting.first, setting.second));
 }
 
@@ -145,8 +146,7 @@ SetupItem group_of(const GroupSpec& spec, const ShareBrokerConfig& broker, const
   if (spec.share()) {
     const SettingValues defaults = default_share_member_values({});
     for (const auto& setting : member_setting_values(member, broker))
-      if (std::find(defaults.begin(), defaults.end(), setting) == defaults.end() ||
-          source.question.find(setting.first) != std::string::npos)
+      if (!has_element(defaults, setting) || source.question.find(setting.first) != std::string::npos)
         facts.push_back(setting_fact(setting.first, setting.second));
     return group;
   }
@@ -268,9 +268,7 @@ std::vector<std::string> setup_lines(const std::vector<std::shared_ptr<const Sce
     for (const SetupItem& other : setup_items(*variant, source))
       for (SetupItem& item : items)
         if (item.name == other.name)
-          std::erase_if(item.facts, [&](const Message& fact) {
-            return std::find(other.facts.begin(), other.facts.end(), fact) == other.facts.end();
-          });
+          std::erase_if(item.facts, [&](const Message& fact) { return !has_element(other.facts, fact); });
   std::vector<std::string> lines;
   for (const SetupItem& item : items) {
     std::string line = say(item.title, {{"name", item.name}});

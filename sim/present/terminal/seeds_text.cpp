@@ -1,5 +1,4 @@
 // The output of --seeds: the expectations of each variant, and then one table for all of them.
-#include <algorithm>
 #include <map>
 #include <utility>
 

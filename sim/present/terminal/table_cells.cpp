@@ -1,6 +1,5 @@
 #include "sim/present/terminal/table_cells.hpp"
 
-#include <cstdint>
 #include <cstdlib>
 #include <map>
 

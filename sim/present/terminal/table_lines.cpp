@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/lookup.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/table_cells.hpp"
@@ -156,9 +157,7 @@ class TableLines {
 
   // Returns null unless the row is printed.
   CollectedRow* printed_row(Figure figure) {
-    for (CollectedRow& row : rows_)
-      if (row.type->figure == figure && row.is_printed) return &row;
-    return nullptr;
+    return find_element(rows_, [&](CollectedRow& row) { return row.type->figure == figure && row.is_printed; });
   }
 
   bool has_printed_row(TableSection section) const {

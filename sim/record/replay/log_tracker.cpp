@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/lookup.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/partition_steps.hpp"
@@ -21,9 +22,7 @@ std::int64_t log_end(const View& view, TopicPartition tp, HostIndex host, std::i
 }  // namespace
 
 LogTracker::Replica* LogTracker::Partition::replica(HostIndex host) {
-  for (Replica& candidate : replicas)
-    if (candidate.host == host) return &candidate;
-  return nullptr;
+  return find_element(replicas, [&](Replica& candidate) { return candidate.host == host; });
 }
 
 std::int64_t LogTracker::Partition::max_offset() const {
@@ -72,10 +71,7 @@ LogTracker::Partition& LogTracker::add(const World& world, TopicPartition tp,
   return partitions_.emplace(tp, std::move(partition)).first->second;
 }
 
-LogTracker::Partition* LogTracker::find(TopicPartition tp) {
-  const auto found = partitions_.find(tp);
-  return found == partitions_.end() ? nullptr : &found->second;
-}
+LogTracker::Partition* LogTracker::find(TopicPartition tp) { return find_value(partitions_, tp); }
 
 void LogTracker::update(const World& world, Instant at) {
   const View view{world};

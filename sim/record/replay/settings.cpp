@@ -1,6 +1,5 @@
 #include "sim/record/replay/settings.hpp"
 
-#include <map>
 #include <set>
 
 #include "sim/common/text/number_format.hpp"

@@ -1,6 +1,5 @@
 #include "sim/run/check/share_groups.hpp"
 
-#include <algorithm>
 #include <set>
 
 #include "core/log/log.hpp"

@@ -3,6 +3,7 @@
 #include <cctype>
 
 #include "core/base/invariant.hpp"
+#include "core/base/lookup.hpp"
 #include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
@@ -29,9 +30,7 @@ const FigureRow& row_of(Figure figure) {
 std::string_view id_of(Figure figure) { return figure == Figure::none ? "" : row_of(figure).name; }
 
 const FigureRow* figure_with_id(std::string_view id, ClientRole role) {
-  for (const FigureRow& row : figure_table::kRows)
-    if (row.name == id && row.has_role(role)) return &row;
-  return nullptr;
+  return find_element(figure_table::kRows, [&](const FigureRow& row) { return row.name == id && row.has_role(role); });
 }
 
 const FigureRow* find_figure(std::string_view text) {

@@ -1,7 +1,5 @@
 #include "sim/run/host/member_work.hpp"
 
-#include <algorithm>
-
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {

@@ -1,6 +1,5 @@
 // The members of GroupProgress for the groups of real applications.
 #include <algorithm>
-#include <limits>
 
 #include "core/log/log.hpp"
 #include "sim/run/history/outside_history.hpp"

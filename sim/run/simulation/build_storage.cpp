@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/lookup.hpp"
 #include "core/controller/placement.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/topic_settings.hpp"
@@ -36,10 +37,7 @@ std::vector<std::vector<BrokerId>> replicas_of(World& world, const TopicSpec& to
 
 }  // namespace
 
-std::string rack_of(const Scenario& scenario, int broker) {
-  const auto rack = scenario.cluster.racks.find(broker);
-  return rack == scenario.cluster.racks.end() ? "" : rack->second;
-}
+std::string rack_of(const Scenario& scenario, int broker) { return value_or(scenario.cluster.racks, broker, ""); }
 
 MetadataImage initial_metadata(World& world) {
   const Scenario& scenario = world.scenario();

@@ -1,3 +1,5 @@
+#include "core/base/has_element.hpp"
+#include "core/base/lookup.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/topic_settings.hpp"
@@ -112,9 +114,7 @@ void for_each_compacted(const Scenario& scenario, Visit&& visit) {
 }
 
 const TopicSpec* topic_of(const Scenario& scenario, const std::string& name) {
-  const auto found = std::find_if(scenario.topics.begin(), scenario.topics.end(),
-                                  [&](const TopicSpec& topic) { return topic.name == name; });
-  return found == scenario.topics.end() ? nullptr : &*found;
+  return find_element(scenario.topics, [&](const TopicSpec& topic) { return topic.name == name; });
 }
 
 // The retry topics and dead letter topics of all groups.
@@ -169,9 +169,7 @@ std::string reason_to_keep(const Scenario& scenario, const GroupSpec& group) {
 }  // namespace
 
 bool may_read(const GroupSpec& group, const std::string& topic) {
-  const auto subscribes = [&topic](const auto& reader) {
-    return std::find(reader.topics.begin(), reader.topics.end(), topic) != reader.topics.end();
-  };
+  const auto subscribes = [&topic](const auto& reader) { return has_element(reader.topics, topic); };
   return subscribes(group) || subscribes(group.prototype) ||
          std::any_of(group.members.begin(), group.members.end(), subscribes) ||
          std::any_of(group.assign.begin(), group.assign.end(),
@@ -261,8 +259,7 @@ KeptRecords estimate_kept_records(const GcRoot& root, const Scenario& scenario) 
   KeptRecords kept;
   const Duration until = std::min(root.until, planned_duration(scenario));
   for (const ProducerSpec& producer : scenario.producers) {
-    const bool writes_topic = root.topic.empty() || std::find(producer.topics.begin(), producer.topics.end(),
-                                                              root.topic) != producer.topics.end();
+    const bool writes_topic = root.topic.empty() || has_element(producer.topics, root.topic);
     const Duration end = std::min(until, producer.stop.value_or(until));
     if (!writes_topic || end <= producer.start.low) continue;
     const std::int64_t rate = rate_of(producer);

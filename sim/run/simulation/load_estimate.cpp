@@ -2,7 +2,6 @@
 
 #include <memory>
 #include <utility>
-#include <vector>
 
 #include "core/base/invariant.hpp"
 #include "sim/run/kernel/wide.hpp"

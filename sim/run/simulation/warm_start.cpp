@@ -1,6 +1,5 @@
 #include "sim/run/simulation/warm_start.hpp"
 
-#include <algorithm>
 #include <string>
 #include <type_traits>
 

@@ -1,5 +1,4 @@
 // Applies the verbs that change the behaviour of an application or make it call its client.
-#include <algorithm>
 #include <utility>
 
 #include "sim/run/host/life_cycle.hpp"

@@ -1,6 +1,6 @@
 // The verbs for real applications.
-#include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "sim/run/history/outside_history.hpp"
 #include "sim/run/host/outside_clients.hpp"
 #include "sim/run/world/view.hpp"
@@ -46,8 +46,7 @@ bool verbs::RemoveMembers::apply(World& world, std::size_t index) {
 bool verbs::Reject::apply(World& world, std::size_t index) const {
   EntryState& state = world.timeline.entries[index];
   for (const Host& host : world.hosts)
-    if (host.role == Role::outside && (from.empty() || std::count(from.begin(), from.end(), host.name) > 0))
-      state.hosts.push_back(host.index);
+    if (host.role == Role::outside && (from.empty() || has_element(from, host.name))) state.hosts.push_back(host.index);
   state.rejections_left = count;
   return true;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/lookup.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/imported_nodes.hpp"
@@ -320,10 +321,7 @@ class ClusterPlanner {
 
 ClusterPlan plan_cluster(ImportedConfig& imported) { return ClusterPlanner{imported}.plan(); }
 
-std::string value_in(const ImportedSettings& settings, const std::string& name) {
-  const auto found = settings.find(name);
-  return found == settings.end() ? "" : found->second;
-}
+std::string value_in(const ImportedSettings& settings, const std::string& name) { return value_or(settings, name, ""); }
 
 std::string with_count(int count, const std::string& noun) {
   return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");

@@ -9,7 +9,6 @@
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
-#include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/lookup.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/compose/text.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -112,9 +113,7 @@ std::string node_id(const ImportedNode& node) {
 }
 
 const RawSetting* find_raw(const ImportedNode& node, std::string_view name) {
-  for (const RawSetting& setting : node.settings)
-    if (setting.name == name) return &setting;
-  return nullptr;
+  return find_element(node.settings, [&](const RawSetting& setting) { return setting.name == name; });
 }
 
 std::string raw_value(const ImportedNode& node, std::string_view name) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/lookup.hpp"
 #include "sim/scenario/schema/option_rows.hpp"
 
 namespace kafkasim::sim {
@@ -47,14 +48,12 @@ const Index& table_index() {
 
 const Option* find_option(std::string_view path) {
   const auto& paths = table_index().by_path;
-  const auto found = paths.find(path);
-  return found == paths.end() ? nullptr : found->second;
+  return value_or(paths, path, nullptr);
 }
 
 std::vector<const Option*> options_below(std::string_view path) {
   const auto& parents = table_index().by_parent;
-  const auto found = parents.find(path);
-  return found == parents.end() ? std::vector<const Option*>{} : found->second;
+  return value_or(parents, path, std::vector<const Option*>{});
 }
 
 bool is_verb(const Option& option) {

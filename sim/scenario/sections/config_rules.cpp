@@ -1,7 +1,6 @@
 // The rules of KafkaConfig, GroupCoordinatorConfig, ShareGroupConfig, LogConfig and DynamicBrokerConfig.
 #include "sim/scenario/sections/config_rules.hpp"
 
-#include <algorithm>
 #include <cstdint>
 #include <initializer_list>
 #include <iterator>

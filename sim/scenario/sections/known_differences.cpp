@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/has_element.hpp"
 #include "sim/scenario/literals/topic_pattern.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/machine_verbs.hpp"
@@ -76,8 +77,8 @@ class KnownDifferences {
     const TopicPattern prefix{"(?:" + member.pattern + ").+"};
     std::int64_t budget = context_.usage.left(InputLimit::pattern_work);
     for (const TopicSpec& topic : scenario_.topics)
-      if (prefix.problem().empty() && std::count(member.topics.begin(), member.topics.end(), topic.name) == 0 &&
-          prefix.matches(topic.name, budget) && budget >= 0)
+      if (prefix.problem().empty() && !has_element(member.topics, topic.name) && prefix.matches(topic.name, budget) &&
+          budget >= 0)
         return warn(group.place, "with a leading ^, librdkafka also subscribes to '" + topic.name +
                                      "', because the pattern matches the start of that name. Here it must match the "
                                      "whole name");
@@ -109,7 +110,7 @@ class KnownDifferences {
   void check_leaderless_topics(const ProducerSpec& producer) const {
     for (const TopicSpec& topic : scenario_.topics)
       if ((topic.assignment.empty() ? topic.replication_factor : std::ssize(topic.assignment.front())) == 1 &&
-          std::count(producer.topics.begin(), producer.topics.end(), topic.name) > 0 && !scenario_.timeline.empty())
+          has_element(producer.topics, topic.name) && !scenario_.timeline.empty())
         return warn(producer.place,
                     "'" + topic.name +
                         "' has one replica. sarama sends records without a key only to partitions with a leader, "
@@ -119,7 +120,7 @@ class KnownDifferences {
   void check_idle_fetch_loops(const GroupSpec& group) const {
     std::int64_t partitions = 0;
     for (const TopicSpec& topic : scenario_.topics)
-      if (std::count(group.topics.begin(), group.topics.end(), topic.name) > 0)
+      if (has_element(group.topics, topic.name))
         partitions += topic.assignment.empty() ? topic.partitions : std::ssize(topic.assignment);
     if (scenario_.cluster.brokers > 1 && partitions < scenario_.cluster.brokers * std::ssize(group.members))
       warn(group.place,
@@ -128,9 +129,7 @@ class KnownDifferences {
   }
 
   bool may_lose_all_records(const ProducerSpec& producer) const {
-    const auto writes = [&](const std::string& topic) {
-      return std::count(producer.topics.begin(), producer.topics.end(), topic) > 0;
-    };
+    const auto writes = [&](const std::string& topic) { return has_element(producer.topics, topic); };
     for (const TopicSpec& topic : scenario_.topics)
       if (writes(topic.name) && topic.config.retention < scenario_.duration.value_or(1h)) return true;
     for (const Entry& entry : scenario_.timeline)

@@ -1,5 +1,4 @@
 // Reads the sections `queues` and `direct`, and checks the timeline entries that target them.
-#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>

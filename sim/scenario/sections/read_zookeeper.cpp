@@ -1,6 +1,5 @@
 #include "sim/scenario/sections/read_zookeeper.hpp"
 
-#include <algorithm>
 #include <string_view>
 
 #include "sim/scenario/literals/hints.hpp"

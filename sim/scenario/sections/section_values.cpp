@@ -28,6 +28,14 @@ std::string bound(const Option& option, std::int64_t value) {
   return std::to_string(value);
 }
 
+/// Stores a valid value in `out`, or reports its problem at `node`.
+template <class Parsed, class Value>
+bool store_parsed(Context& context, const Node& node, Parsed parsed, Value& out) {
+  if (!parsed.ok()) context.error(node.place, parsed.problem);
+  if (parsed.ok()) out = std::move(parsed.value);
+  return parsed.ok();
+}
+
 }  // namespace
 
 bool SectionReader::in_range(const Node& node, const Option& option, std::int64_t value) const {
@@ -61,11 +69,7 @@ bool SectionReader::read(std::string_view key, std::string& out) const {
 
 bool SectionReader::read(std::string_view key, bool& out) const {
   const Node* node = text(key);
-  if (node == nullptr) return false;
-  const auto value = read_boolean(node->text);
-  if (!value.ok()) context_.error(node->place, value.problem);
-  if (value.ok()) out = value.value;
-  return value.ok();
+  return node != nullptr && store_parsed(context_, *node, read_boolean(node->text), out);
 }
 
 bool SectionReader::read(std::string_view key, std::int64_t& out) const {
@@ -108,11 +112,7 @@ bool SectionReader::read(std::string_view key, Duration& out) const {
 
 bool SectionReader::read(std::string_view key, DurationRange& out) const {
   const Node* node = text(key);
-  if (node == nullptr) return false;
-  const auto value = read_draw(node->text);
-  if (!value.ok()) context_.error(node->place, value.problem);
-  if (value.ok()) out = value.value;
-  return value.ok();
+  return node != nullptr && store_parsed(context_, *node, read_draw(node->text), out);
 }
 
 bool SectionReader::read(std::string_view key, DistributionSpec& out) const {
@@ -124,18 +124,12 @@ bool SectionReader::read(std::string_view key, DistributionSpec& out) const {
                                                                             : Quantity::duration;
   auto value = read_distribution(node->text, quantity, context_.folder);
   context_.usage.add(InputLimit::samples, std::ssize(value.value.samples), node->place);
-  if (!value.ok()) context_.error(node->place, value.problem);
-  if (value.ok()) out = std::move(value.value);
-  return value.ok();
+  return store_parsed(context_, *node, std::move(value), out);
 }
 
 bool SectionReader::read(std::string_view key, Ratio& out) const {
   const Node* node = text(key);
-  if (node == nullptr) return false;
-  const auto value = read_share(node->text);
-  if (!value.ok()) context_.error(node->place, value.problem);
-  if (value.ok()) out = value.value;
-  return value.ok();
+  return node != nullptr && store_parsed(context_, *node, read_share(node->text), out);
 }
 
 namespace {
@@ -175,29 +169,17 @@ bool SectionReader::read(std::string_view key, RateSpec& out) const {
     return sound;
   }
   const Node* node = text(key);
-  if (node == nullptr) return false;
-  auto value = read_rate(node->text);
-  if (!value.ok()) context_.error(node->place, value.problem);
-  if (value.ok()) out = std::move(value.value);
-  return value.ok();
+  return node != nullptr && store_parsed(context_, *node, read_rate(node->text), out);
 }
 
 bool SectionReader::read(std::string_view key, KeySpec& out) const {
   const Node* node = text(key);
-  if (node == nullptr) return false;
-  auto value = read_key_model(node->text);
-  if (!value.ok()) context_.error(node->place, value.problem);
-  if (value.ok()) out = std::move(value.value);
-  return value.ok();
+  return node != nullptr && store_parsed(context_, *node, read_key_model(node->text), out);
 }
 
 bool SectionReader::read(std::string_view key, PartitionChoice& out) const {
   const Node* node = text(key);
-  if (node == nullptr) return false;
-  const auto value = read_partition_choice(node->text);
-  if (!value.ok()) context_.error(node->place, value.problem);
-  if (value.ok()) out = value.value;
-  return value.ok();
+  return node != nullptr && store_parsed(context_, *node, read_partition_choice(node->text), out);
 }
 
 bool SectionReader::read(std::string_view key, std::vector<const Node*>& out) const {

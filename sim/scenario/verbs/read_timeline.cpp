@@ -90,21 +90,20 @@ std::optional<std::string> verb_for_server(const Node& node, const Field& head) 
 }
 
 /// The one verb of an entry; nullptr (and reported) when there is none, several, or one that is not modelled.
-const Field* single_verb(Context& context, const Node& node, bool report) {
+const Field* single_verb(Context& context, const Node& node) {
   const auto keys = verbs_in(node);
   if (keys.empty()) {
-    if (report) no_verb(context, node);
+    no_verb(context, node);
     return nullptr;
   }
   if (keys.size() > 1) {
-    if (report)
-      context.error(keys[1]->place, "an entry must have only one verb; this one has " + in_quotes(keys[0]->key) +
-                                        " and " + in_quotes(keys[1]->key));
+    context.error(keys[1]->place, "an entry must have only one verb; this one has " + in_quotes(keys[0]->key) +
+                                      " and " + in_quotes(keys[1]->key));
     return nullptr;
   }
   const Option* option = verb_option(keys[0]->key);
   if (option->modelled) return keys[0];
-  if (report) context.error(keys[0]->place, not_modelled("verb " + in_quotes(keys[0]->key)));
+  context.error(keys[0]->place, not_modelled("verb " + in_quotes(keys[0]->key)));
   return nullptr;
 }
 
@@ -155,7 +154,7 @@ void read_entry(Context& context, const Node& node, const std::vector<GroupSpec>
     context.error(node.place, "a timeline entry must be a map with one verb, not " + std::string(kind_name(node)));
     return;
   }
-  const Field* head = single_verb(context, node, true);
+  const Field* head = single_verb(context, node);
   if (head == nullptr) return;
   if (const std::optional<std::string> verb = verb_for_server(node, *head)) {
     context.error(head->place, in_quotes(head->key) + " does not apply to " + in_quotes(head->value.text) +

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <iterator>
 
+#include "core/base/lookup.hpp"
 #include "sim/scenario/model/all_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -39,9 +40,7 @@ constexpr auto kVerbReaders = readers_of(kAllVerbs);
 std::span<const VerbReader> verb_readers() { return kVerbReaders; }
 
 const VerbReader* find_verb(std::string_view name) {
-  for (const VerbReader& reader : kVerbReaders)
-    if (reader.verb->name == name) return &reader;
-  return nullptr;
+  return find_element(kVerbReaders, [&](const VerbReader& reader) { return reader.verb->name == name; });
 }
 
 }  // namespace kafkasim::sim

@@ -1,6 +1,5 @@
 // The admin requests about topics and partitions.
 #include <algorithm>
-#include <memory>
 
 #include "core/base/id_map.hpp"
 #include "core/protocol/topic_settings.hpp"

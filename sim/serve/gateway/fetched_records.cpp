@@ -1,6 +1,5 @@
 #include "sim/serve/gateway/fetched_records.hpp"
 
-#include <algorithm>
 #include <deque>
 
 #include "sim/run/workload/record_keys.hpp"

@@ -1,7 +1,6 @@
 #include "sim/serve/gateway/names.hpp"
 
-#include <algorithm>
-
+#include "core/base/lookup.hpp"
 #include "sim/run/host/outside_clients.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/serve/wire/bytes.hpp"
@@ -11,8 +10,7 @@ namespace {
 
 template <class Ids>
 typename Ids::mapped_type find_id(const Ids& ids, std::string_view name) {
-  const auto found = ids.find(name);
-  return found == ids.end() ? typename Ids::mapped_type{} : found->second;
+  return value_or(ids, name, typename Ids::mapped_type{});
 }
 
 template <class Ids>

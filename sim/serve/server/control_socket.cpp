@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 
 namespace kafkasim::sim::wire {
 namespace {
@@ -37,9 +38,7 @@ fs::path only_running() {
   if (ports.empty()) throw OutputError{"no `kafkasim serve` is running; start one first"};
   if (ports.size() == 1) return control_folder() / (ports.front() + ".sock");
   std::sort(ports.begin(), ports.end());
-  std::string list;
-  for (const std::string& port : ports) list += (list.empty() ? "" : ", ") + port;
-  throw OutputError{"several `kafkasim serve` are running; choose one with --port: " + list};
+  throw OutputError{"several `kafkasim serve` are running; choose one with --port: " + joined(ports, ", ")};
 }
 
 }  // namespace

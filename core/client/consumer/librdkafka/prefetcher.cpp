@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "core/base/lookup.hpp"
+
 namespace kafkasim::core::consumer {
 namespace {
 
@@ -60,10 +62,7 @@ void Prefetcher::restart(TopicPartition tp, const SubscriptionState& positions) 
   if (backoff(tp).until == kNever) backoffs_.erase(tp);
 }
 
-Prefetcher::Backoff Prefetcher::backoff(TopicPartition tp) const {
-  const auto found = backoffs_.find(tp);
-  return found == backoffs_.end() ? Backoff{} : found->second;
-}
+Prefetcher::Backoff Prefetcher::backoff(TopicPartition tp) const { return value_or(backoffs_, tp, Backoff{}); }
 
 bool Prefetcher::has_fetched(TopicPartition tp, Offset offset) const {
   const PartitionState* partition = fetch_positions_.find(tp);

@@ -1,6 +1,6 @@
 // Makes the cause of a wait agree with the measured bottleneck, and names the thought experiments on disks.
-#include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "sim/analysis/causes/operations/compression.hpp"
 #include "sim/analysis/causes/waits/listed_causes.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -35,8 +35,7 @@ void listed_causes::apply_load(Chain chain, ListedCause& cause) {
   Explanation explanation{.cause = cause.step.cause};
   const std::optional<BottleneckFigures>& bottleneck = analyzer.result.bottleneck;
   const auto saturated = [&](HostIndex host) {
-    return bottleneck && std::find(bottleneck->hosts.begin(), bottleneck->hosts.end(),
-                                   analyzer.index.host_fact(host).name) != bottleneck->hosts.end();
+    return bottleneck && has_element(bottleneck->hosts, analyzer.index.host_fact(host).name);
   };
   std::optional<HostIndex> on_the_way;
   for (const WaitId id : chain.chain) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
@@ -51,15 +52,11 @@ Message about(const FactIndex& index, std::string_view id, TopicPartition tp,
   return sentence;
 }
 
-bool has_broker(const std::vector<BrokerId>& brokers, BrokerId id) {
-  return std::count(brokers.begin(), brokers.end(), id) > 0;
-}
-
 // A timeout can end a wait before its fault has had its consequence.
 Instant last_consequence(Chain chain) { return later(std::max(chain.until, chain.fault->end.at), 1s); }
 
 bool has_role(const PartitionRegistration& state, BrokerId broker, bool as_leader) {
-  return as_leader ? state.leader == broker : has_broker(state.isr, broker);
+  return as_leader ? state.leader == broker : has_element(state.isr, broker);
 }
 
 // The change that takes the leadership from a broker, or else its place in the ISR, because of the chain's fault. It
@@ -176,7 +173,7 @@ ListedCause below_min_isr(const FactIndex& index, const Wait& root, TopicPartiti
   for (const BrokerId id : small.first->change.after.replicas) {
     bool was_in_isr = false;
     for (const PartitionFact* fact = small.first; fact <= small.last; ++fact)
-      was_in_isr = was_in_isr || has_broker(fact->change.after.isr, id);
+      was_in_isr = was_in_isr || has_element(fact->change.after.isr, id);
     if (!was_in_isr) missing.push_back(index.host_of(id));
   }
   std::sort(missing.begin(), missing.end());
@@ -596,7 +593,7 @@ ListedCause unavailable_partition(const Analyzer& analyzer, const Wait& root, In
   cause.facts.partition = tp;
   if (const PartitionRegistration* partition = cause.step ? index.registration(tp, at) : nullptr)
     for (const BrokerId id : partition->replicas)
-      if (!partition->leader.known() || !listed_causes::has_broker(partition->isr, id))
+      if (!partition->leader.known() || !has_element(partition->isr, id))
         analyzer.cite(cause.facts, index.outage_of(index.host_of(id), at, at));
   return cause;
 }

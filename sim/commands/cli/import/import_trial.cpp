@@ -1,9 +1,9 @@
 #include "sim/commands/cli/import/import_trial.hpp"
 
-#include <algorithm>
 #include <map>
 #include <memory>
 
+#include "core/base/has_element.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/run/simulation/warm_start.hpp"
@@ -17,8 +17,7 @@ namespace {
 constexpr const char* kTrialDuration = "duration=5s";
 
 void add_trial_problem(const std::string& text, ImportTrial& trial) {
-  if (std::find(trial.problems.begin(), trial.problems.end(), text) == trial.problems.end())
-    trial.problems.push_back(text);
+  if (!has_element(trial.problems, text)) trial.problems.push_back(text);
 }
 
 // A run does not show the topics that no client of the scenario writes to.

@@ -1,7 +1,6 @@
 #include "sim/commands/cli/learn/rehearsal.hpp"
 
 #include <cstdint>
-#include <optional>
 #include <ostream>
 #include <string>
 

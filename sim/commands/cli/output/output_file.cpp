@@ -1,6 +1,5 @@
 #include "sim/commands/cli/output/output_file.hpp"
 
-#include <string>
 #include <system_error>
 #include <utility>
 

@@ -3,7 +3,6 @@
 #include <charconv>
 #include <cmath>
 #include <filesystem>
-#include <string_view>
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/lookup.hpp"
 #include "core/client/librdkafka_producer/partitioner.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
@@ -314,9 +315,7 @@ class TrailRecorder::Record {
   }
 
   const FollowedCopy* batch_of(PayloadId payload) const {
-    for (const FollowedCopy& batch : batches_)
-      if (batch.payload == payload) return &batch;
-    return nullptr;
+    return find_element(batches_, [&](const FollowedCopy& batch) { return batch.payload == payload; });
   }
 
   const FollowedCopy* copy_on(const View& view, BrokerId broker) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/lookup.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/applications/spring_names.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -176,10 +177,7 @@ void AppProperties::overlay(const ApplicationEnvironment* environment) {
   if (AppProperty* property = find("spring.application.json")) property->taken = !flat.empty();
 }
 
-AppProperty* AppProperties::find(std::string_view path) {
-  const auto found = properties_.find(path);
-  return found == properties_.end() ? nullptr : &found->second;
-}
+AppProperty* AppProperties::find(std::string_view path) { return find_value(properties_, path); }
 
 std::vector<std::pair<std::string, AppProperty*>> AppProperties::below(std::string_view prefix) {
   std::vector<std::pair<std::string, AppProperty*>> found;

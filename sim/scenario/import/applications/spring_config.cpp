@@ -1,7 +1,7 @@
 // Selects and orders the documents of a Spring Boot application: profiles, profile groups and spring.config.import.
-#include <algorithm>
 #include <filesystem>
 
+#include "core/base/has_element.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/applications/clients.hpp"
@@ -51,8 +51,7 @@ std::vector<std::string> profiles_at(AppProperties& properties, const std::strin
 }
 
 bool add_profile(std::vector<std::string>& profiles, const std::string& name) {
-  if (profiles.size() >= kMaxProfiles || std::find(profiles.begin(), profiles.end(), name) != profiles.end())
-    return false;
+  if (profiles.size() >= kMaxProfiles || has_element(profiles, name)) return false;
   profiles.push_back(name);
   return true;
 }
@@ -78,7 +77,7 @@ void list_missing_profiles(const Application& application, AppProperties& proper
     if (names.empty() && contains_any(property->value, {"${", "@"}))
       omit_property(*property, "its value comes from a variable; select profiles with --profile", imported);
     for (const std::string& name : names)
-      if (name != "default" && std::find(known.begin(), known.end(), name) == known.end())
+      if (name != "default" && !has_element(known, name))
         omit_property(*property, "no imported file has the profile " + name + "; pass its file if there is one",
                       imported);
   }

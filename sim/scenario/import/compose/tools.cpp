@@ -139,8 +139,7 @@ class ToolCall {
       std::vector<int>& replicas = topic.assignment.emplace_back();
       for (const std::string& id : list_items(partition, ":"))
         replicas.push_back(id == "0" ? 0 : parse_count(id, 1'000'000'000) == 0 ? -1 : parse_count(id, 1'000'000'000));
-      if (replicas.empty() || replicas.size() != topic.assignment[0].size() ||
-          std::find(replicas.begin(), replicas.end(), -1) != replicas.end()) {
+      if (replicas.empty() || replicas.size() != topic.assignment[0].size() || has_element(replicas, -1)) {
         topic.assignment.clear();
         return imported_.omit(tool_ + " --replica-assignment", "not lists of broker ids with the same length");
       }

@@ -1,5 +1,4 @@
 // Reads a custom partitioner, which a scenario gives as a table from key to partitions.
-#include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/section_readers.hpp"

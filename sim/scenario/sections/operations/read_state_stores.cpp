@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/lookup.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -13,9 +14,7 @@ namespace kafkasim::sim {
 namespace {
 
 const TopicSpec* declared_topic(const Scenario& scenario, const std::string& name) {
-  const auto found = std::find_if(scenario.topics.begin(), scenario.topics.end(),
-                                  [&name](const TopicSpec& topic) { return topic.name == name; });
-  return found == scenario.topics.end() ? nullptr : &*found;
+  return find_element(scenario.topics, [&name](const TopicSpec& topic) { return topic.name == name; });
 }
 
 bool is_changelog(const Scenario& scenario, const std::string& topic) {
