@@ -19,7 +19,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// When the first commit that passed the records was acknowledged. kNever if the history no longer has that commit.
+// When the first commit that passed the records was replicated. kNever if the history no longer has that commit.
 Instant time_of_commit(const GroupHistory& history, const Unworked& records) {
   const auto& dropped = history.partitions.at(records.partition).dropped;
   const auto range = std::find_if(dropped.begin(), dropped.end(), [&](const auto& entry) {

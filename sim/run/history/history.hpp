@@ -241,7 +241,7 @@ struct GroupHistory {
   std::vector<Takeover> takeovers;
   IdMap<TopicPartition, std::size_t> behind;  // the latest takeover of each whose reader has not caught up
   IdMap<TopicPartition, Offset> committed;    // as members were told
-  IdMap<TopicPartition, CommitWindow> commits;
+  IdMap<TopicPartition, CommitWindow> commits;  // as Burrow has read them
   PartitionMap<Standing> standing;
   IdMap<TopicPartition, std::int64_t> began;     // what lay below when the group came is none of its business
   IdMap<TopicPartition, AppendNumber> began_after;  // the latest append at that time
@@ -465,6 +465,8 @@ class History {
   bool is_deleted(const PolledRecords& range) const;
   /// A leader has appended this batch. Only transactional records and markers matter.
   void leader_appended(TopicPartition tp, const Batch& batch, Instant now);
+  /// The high watermark of a leader of __consumer_offsets has moved. Burrow reads the commits below it (M-4).
+  void read_commits(TopicPartition tp, const core::Log& log, Offset high_watermark, Instant now);
   /// Returns whether the group had already received or passed any of the records.
   bool polled(HostIndex member, const PollReturned& returned, Instant now);
   /// A share group has no position. Its `standing` is the offset after the highest record that was delivered or is
@@ -573,7 +575,8 @@ class History {
 
   friend bool operator==(const History&, const History&) = default;
   FIELDS(hosts_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_, idle_, lacks_dir_,
-         compression_, rejected_, retired_, keep_deliveries_, has_transactions_, has_mirror_, min_isr_metadata_end_)
+         compression_, rejected_, retired_, keep_deliveries_, has_transactions_, has_mirror_, min_isr_metadata_end_,
+         burrow_positions_)
   NOT_STATE(group_places_, readers_, names_)
 
  private:
@@ -672,6 +675,7 @@ class History {
   std::set<HostIndex> lacks_dir_;                                      // brokers that gave up a log directory
   IdMap<HostIndex, std::map<ErrorCode, std::int64_t>> rejected_;
   PartitionMap<LogSummary> retired_;
+  IdMap<TopicPartition, Offset> burrow_positions_;  // in __consumer_offsets
   bool keep_deliveries_ = false;
   bool has_transactions_ = false;
   bool has_mirror_ = false;

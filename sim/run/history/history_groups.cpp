@@ -1,8 +1,10 @@
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/log/log.hpp"
 #include "sim/run/history/group_terms.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/takeovers.hpp"
@@ -283,15 +285,31 @@ void History::on(HostIndex who, const PartitionsRevoked& note, Instant now) {
   begin_listener_pauses(*group, who, nullptr, nullptr, now);
 }
 
-void History::on(HostIndex who, const OffsetsCommitted& note, Instant now) {
+void History::on(HostIndex who, const OffsetsCommitted& note, Instant) {
   GroupHistory* group = group_of(who);
   if (group == nullptr) return;
-  for (const auto& [tp, offset] : note.offsets) {
-    group->committed[tp] = offset;
-    PartitionHistory& partition = partitions_[tp];
-    partition.ends.sample_until(partition.log_end, std::max(now, kStart));
-    const std::int64_t lag = std::max<std::int64_t>(0, partition.ends.ends().back() - offset.value());
-    add_commit(group->commits[tp], {offset, now, lag});
+  for (const auto& [tp, offset] : note.offsets) group->committed[tp] = offset;
+}
+
+// Burrow reads with read_uncommitted, so the offsets of a transaction count whatever its outcome.
+void History::read_commits(TopicPartition tp, const core::Log& log, Offset high_watermark, Instant now) {
+  Offset& position = burrow_positions_.try_emplace(tp, Offset{0}).first->second;
+  position = std::min(position, log.log_end());
+  auto batch = log.batches().end();
+  while (batch != log.batches().begin() && std::prev(batch)->base_offset >= position) --batch;
+  for (; batch != log.batches().end() && batch->next_offset() <= high_watermark; ++batch) {
+    position = batch->next_offset();
+    const GroupRecords* records = batch->contents ? get_if<GroupRecords>(&*batch->contents) : nullptr;
+    if (records == nullptr) continue;
+    for (const GroupRecord& record : *records) {
+      const auto* commit = get_if<OffsetCommitRecord>(&record.value);
+      const auto group = commit == nullptr ? groups_.end() : groups_.find(names_->group(first_id(commit->group)));
+      if (group == groups_.end()) continue;
+      PartitionHistory& partition = partitions_[commit->partition];
+      partition.ends.sample_until(partition.log_end, std::max(now, kStart));
+      const std::int64_t lag = std::max<std::int64_t>(0, partition.ends.ends().back() - commit->offset.value());
+      add_commit(group->second.commits[commit->partition], {commit->offset, now, lag});
+    }
   }
 }
 

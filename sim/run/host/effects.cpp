@@ -184,6 +184,12 @@ struct Performer {
       world.history.leader_appended(appended.partition, *batch, world.now());
   }
 
+  void report_commits(const HighWatermarkMoved& moved) {
+    const core::Partition* replica = host.broker()->partition(moved.partition);
+    if (replica != nullptr && replica->is_leader())
+      world.history.read_commits(moved.partition, replica->log(), moved.to, world.now());
+  }
+
   // The new leader's log can lack batches of the other replicas. After an unclean election, it can also have other
   // epochs than that of its predecessor. Call it before the history gets the note.
   [[gnu::cold]] void report_election(const BecameLeader& elected) {
@@ -336,6 +342,8 @@ struct Performer {
         world.history.leader_starts_at(what.partition, log->log_start());
     if constexpr (std::is_same_v<What, LogAppended>)
       if (world.history.has_transactions()) report_append(what);
+    if constexpr (std::is_same_v<What, HighWatermarkMoved>)
+      if (what.partition.topic == world.plan->names->offsets_topic) report_commits(what);
     if constexpr (requires(ShareHistory shares) { shares.on(NoteSource{}, what, world.history); }) {
       world.shares->on({host.index, world.now(), world.scheduler.executing()}, what, world.history);
       world.touched |= domain::groups;
