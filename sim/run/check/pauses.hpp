@@ -8,10 +8,6 @@
 namespace kafkasim::sim {
 
 class View;
-struct EntryState;
-
-/// The open pauses of a member that this network fault separates from its coordinator, and that cannot fetch.
-std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostIndex member, const EntryState& fault);
 
 /// The pauses that waited for this rebalance. The partition had no owner, its owner had stopped consuming while it was
 /// still a member, or its owner was in a listener. `rebalance` must be an element of `group.rebalances`, not a copy. An

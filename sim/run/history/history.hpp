@@ -226,7 +226,7 @@ struct GroupHistory {
   std::map<ErrorCode, std::int64_t> errors;
   std::map<std::string, std::int64_t> exceptions;
   std::vector<Rebalance> rebalances;  // [0] is the first formation
-  IdMap<TopicPartition, Instant> ownerless_since;
+  IdMap<TopicPartition, Instant> ownerless_since;  // or the owner is unreachable
   IdMap<TopicPartition, Instant> in_listener_since;  // the owner is in a rebalance listener
   IdMap<HostIndex, std::vector<TopicPartition>> owned;
   IdMap<HostIndex, Instant> frozen_since;  // members that stand still
@@ -410,8 +410,8 @@ class History {
   void process_started(HostIndex who, NodeId node, Instant now);
   void process_ended(HostIndex who, Instant now);
   void process_frozen(HostIndex who, bool frozen, Instant now);
-  /// A pause has ended without a rebalance, because the member is reachable again.
-  void reachable_again(HostIndex member, const Rebalance::Pause& pause);
+  /// A network fault has stopped the owner. The pause lasts until it consumes again, or the partition is assigned.
+  void unreachable(HostIndex member, TopicPartition tp, Instant since);
   /// The member was processing records of the partition until this time. No pause of the partition begins earlier.
   void worked_on(HostIndex member, TopicPartition tp, Instant until);
   /// Call it before the producer sends a record. ProducerHistory describes the values.

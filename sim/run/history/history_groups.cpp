@@ -3,6 +3,7 @@
 #include <iterator>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
 #include "sim/run/history/group_terms.hpp"
@@ -24,6 +25,16 @@ void renew(GapMeter& gap, std::int64_t change, Instant now, bool of_log = false)
     gap.withdrawn(-change, now);
 }
 
+// Ends the pause of a partition whose owner was unreachable, and still has it.
+[[gnu::cold]] void end_unreachable(GroupHistory& group, TopicPartition tp, Instant now) {
+  const auto pause = group.ownerless_since.find(tp);
+  if (pause == group.ownerless_since.end() || !group.last_owner.contains(tp)) return;
+  const auto owned = group.owned.find(group.last_owner.at(tp));
+  if (owned == group.owned.end() || !has_element(owned->second, tp)) return;
+  group.rebalances.back().pauses.push_back({tp, pause->second, now});
+  group.ownerless_since.erase(pause);
+}
+
 // Records are due while the leader's log holds some that were not handed out, readable yet or not: the partition's
 // position or log end has moved. By how many more there are now; the group's own gap is that of all its partitions.
 std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_t log_end, Instant now,
@@ -33,6 +44,7 @@ std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_
   GapMeter& gap = group.gap_by_partition[tp];
   const std::int64_t change = std::max<std::int64_t>(0, log_end - standing->second.next) - gap.outstanding();
   renew(gap, change, now, of_log);
+  if (change < 0 && !group.ownerless_since.empty()) end_unreachable(group, tp, now);
   return change;
 }
 
@@ -79,11 +91,10 @@ void History::worked_on(HostIndex member, TopicPartition tp, Instant until) {
 }
 
 Instant read_until(const GroupHistory& group, HostIndex owner, TopicPartition tp, Instant now) {
-  constexpr Duration kSilence = 5s;  // less is how long a batch may take
   if (const auto frozen = group.frozen_since.find(owner); frozen != group.frozen_since.end()) return frozen->second;
   const auto known = group.gap_by_partition.find(tp);
   const auto waiting = known == group.gap_by_partition.end() ? std::nullopt : known->second.open(now);
-  const bool is_silent = waiting && waiting->end == now && waiting->begin + kSilence <= now;
+  const bool is_silent = waiting && waiting->end == now && waiting->begin + GapMeter::kWindow <= now;
   return is_silent ? after_last_work(group, tp, waiting->begin) : now;
 }
 
@@ -225,9 +236,12 @@ void History::give_up(GroupHistory& group, HostIndex member, Instant since) {
   group.owned.erase(member);
 }
 
-void History::reachable_again(HostIndex member, const Rebalance::Pause& pause) {
-  std::vector<Rebalance>& rebalances = group_of(member)->rebalances;
-  if (!rebalances.empty()) rebalances.back().pauses.push_back(pause);
+void History::unreachable(HostIndex member, TopicPartition tp, Instant since) {
+  GroupHistory& group = *group_of(member);
+  if (group.rebalances.empty()) return;
+  if (group.frozen_since.contains(member)) since = std::min(since, group.frozen_since.at(member));
+  Instant& begin = group.ownerless_since.try_emplace(tp, since).first->second;
+  begin = std::min(begin, since);
 }
 
 void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {

@@ -332,6 +332,8 @@ struct Performer {
     if constexpr (std::is_same_v<What, BecameLeader>) report_election(what);
     if constexpr (std::is_same_v<What, PartitionsAssigned> || std::is_same_v<What, PartitionsRevoked>)
       report_last_work(world, host.index, what.partitions);
+    if constexpr (std::is_same_v<What, PartitionsRevoked>)
+      if (!what.lost) report_unreachable(world, host.index);
     if constexpr (std::is_same_v<What, GroupStateChanged>) {
       if (!is_unseen_by_members(what.group)) world.history.note(host.index, what, world.now());
     } else if constexpr (!closed) {

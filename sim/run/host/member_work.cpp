@@ -1,8 +1,29 @@
 #include "sim/run/host/member_work.hpp"
 
+#include <algorithm>
+
+#include "core/replication/partition.hpp"
+#include "sim/run/history/takeovers.hpp"
+#include "sim/run/world/host.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+// The leader, or without one the preferred replica.
+const Host* leader_host(const View& view, TopicPartition tp) {
+  const PartitionRegistration* registration = view.served_partition(tp);
+  if (registration == nullptr) return nullptr;
+  return view.broker_host(registration->leader.known() ? registration->leader : registration->replicas.front());
+}
+
+bool separates(const EntryState& fault, HostIndex host, const Host* other) {
+  for (const auto& [from, to] : fault.cuts)
+    if (other != nullptr && ((from == host && to == other->index) || (from == other->index && to == host))) return true;
+  return false;
+}
+
+}  // namespace
 
 Instant last_work(const View& view, const GroupHistory& group, TopicPartition tp) {
   const auto owner = group.last_owner.find(tp);
@@ -31,6 +52,49 @@ void report_last_work(World& world, HostIndex member, const std::vector<TopicPar
   if (driver == nullptr) return;
   const GroupHistory& group = world.history.group(GroupId{static_cast<std::int32_t>(driver->group)});
   for (const TopicPartition tp : partitions) world.history.worked_on(member, tp, last_work(view, group, tp));
+}
+
+std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostIndex member, const EntryState& fault) {
+  const ConsumerDriver& driver = *view.consumer_driver(member);
+  const GroupId id{static_cast<std::int32_t>(driver.group)};
+  const GroupHistory& group = view.history().group(id);
+  if (fault.cuts.empty() || !driver.to_process.empty() || !group.owned.contains(member) ||
+      view.metadata().partition_count(view.names().offsets_topic) == 0 ||
+      !separates(fault, member, leader_host(view, view.offsets_partition(id))))
+    return {};
+  const Host* controller = view.active_controller().known() ? view.node_host(view.active_controller()) : nullptr;
+  const core::Consumer* consumer = view.host(member).consumer();
+  const Instant now = view.now();
+  std::vector<Rebalance::Pause> pauses;
+  for (const TopicPartition tp : group.owned.at(member)) {
+    const core::Partition* replica = view.leader_replica(tp);
+    const Host* leader = leader_host(view, tp);
+    if (group.last_owner.at(tp) != member || consumer == nullptr || !group.gap_by_partition.contains(tp)) continue;
+    if (const auto* state = consumer->subscriptions().find(tp); state != nullptr && state->paused) continue;
+    // The owner works if the leader is the isolated one, or if the records wait for the high watermark.
+    if (leader == nullptr || separates(fault, leader->index, controller) ||
+        (replica != nullptr && replica->high_watermark() == consumer->position(tp)))
+      continue;
+    const auto is_cut = [&](const EntryState& entry) { return separates(entry, member, leader); };
+    const std::vector<EntryState>& entries = view.timeline().entries;
+    if (!consumer->awaits_position(tp) && std::none_of(entries.begin(), entries.end(), is_cut)) continue;
+    const auto waiting = group.gap_by_partition.at(tp).open(now);
+    if (!waiting || waiting->end != now) continue;
+    const Instant begin =
+        after_last_work(group, tp, std::max({fault.applied_at, waiting->begin, last_work(view, group, tp)}));
+    if (begin + GapMeter::kWindow <= now) pauses.push_back({tp, begin, now});
+  }
+  return pauses;
+}
+
+void report_unreachable(World& world, HostIndex member, const EntryState& fault) {
+  for (const Rebalance::Pause& pause : pauses_while_unreachable(View{world}, member, fault))
+    world.history.unreachable(member, pause.partition, pause.begin);
+}
+
+void report_unreachable(World& world, HostIndex member) {
+  if (View{world}.consumer_driver(member) == nullptr) return;
+  for (const EntryState& fault : world.timeline.entries) report_unreachable(world, member, fault);
 }
 
 }  // namespace kafkasim::sim

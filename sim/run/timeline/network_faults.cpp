@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/base/has_element.hpp"
-#include "sim/run/check/pauses.hpp"
+#include "sim/run/host/member_work.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
@@ -211,20 +211,9 @@ bool verbs::MessageFault::apply(World& world, std::size_t index) const {
   return true;
 }
 
-namespace {
-
-// Call it before the fault ends.
-void end_pauses(World& world, const EntryState& fault) {
-  for (const ConsumerDriver& member : world.consumers)
-    for (const Rebalance::Pause& pause : pauses_while_unreachable(View{world}, member.host, fault))
-      world.history.reachable_again(member.host, pause);
-}
-
-}  // namespace
-
 void verbs::NetworkFault::revert(World& world, std::size_t index, const std::vector<FaultOn>& /*ended*/) {
   EntryState& state = world.timeline.entries[index];
-  end_pauses(world, state);
+  for (const ConsumerDriver& member : world.consumers) report_unreachable(world, member.host, state);
   for (const auto& [from, to] : state.cuts) world.network.topology().mend(from, to);
   state.cuts.clear();
   if (world.network.restore(index)) bandwidth_changed(world);

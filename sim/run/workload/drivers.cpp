@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/run/host/life_cycle.hpp"
+#include "sim/run/host/member_work.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
@@ -67,6 +68,7 @@ void on_process_started(World& world, Host& host) {
 void on_process_ending(World& world, Host& host) {
   if (ProducerDriver* producer = producer_driver(world, host.index)) end_producer(world, *producer);
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
+    report_unreachable(world, host.index);
     interrupted(world, *driver);
     if (driver->member.pipeline.stateful()) end_tasks(world, *driver);
   }
