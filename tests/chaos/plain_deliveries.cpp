@@ -300,9 +300,7 @@ DeliveryCheck check_deliveries(const std::string& text) {
     const Rows first_processed = first_of_each(processed, &Row::origin);
     const FigureComparison compare{spec.name, check};
     compare.count("redelivered", repetitions(group.deliveries), figures["redelivered"]);
-    compare.count("processed-again",
-                  spec.one_by_one() ? std::ssize(processed) - std::ssize(first_processed) : repetitions(processed),
-                  figures["processed_again"]);
+    compare.count("processed-again", std::ssize(processed) - std::ssize(first_processed), figures["processed_again"]);
     const std::int64_t twice = processed_repeatedly(processed);
     compare.count("processed-again", twice, figures["twice"], "twice");
     compare.count("time-to-processed", std::ssize(first_processed) - twice, figures["once"], "once");

@@ -1,6 +1,7 @@
 // Finds records that a group received or processed out of order.
 #include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "sim/analysis/causes/processing.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/metric_uses.hpp"
@@ -37,6 +38,22 @@ void explain_by_application(const GroupSpec& group, const GroupHistory& history,
     explanation.cause = Cause::workers_of_former_owner;
     Analyzer::cite(explanation, {"reason.former-owner"});
   }
+}
+
+// A group that has passed over records and later goes back to them processes them late. The cause is that of its return.
+void explain_by_position(const Analyzer& analyzer, const GroupHistory& history, Finding& finding) {
+  const Finding* last = nullptr;
+  for (const auto& [key, incident] : history.work) {
+    if (key.first != WorkAct::overtaken) continue;
+    if (history.jump_over(key.second, incident.offset.value()) == nullptr) return;
+    for (const Finding& other : analyzer.findings)
+      if (other.kind == SymptomKind::duplicated && other.client == history.name &&
+          has_element(other.partitions, key.second) && other.stamp.at <= incident.first &&
+          (last == nullptr || last->stamp < other.stamp))
+        last = &other;
+  }
+  if (last != nullptr && has_property(last->explanation.cause, CauseProperty::moves_position))
+    finding.explanation = last->explanation;
 }
 
 // The partition of one of the group's topics that was added last before `at`.
@@ -156,6 +173,7 @@ void find_consumer_order(Analyzer& analyzer, const GroupSpec& group, const Group
   Finding by_offset =
       action_finding(group, history, WorkAct::overtaken, SymptomKind::reordered, FindingType::processed_out_of_order);
   explain_by_application(group, history, by_offset.explanation);
+  if (by_offset.explanation.cause == Cause::unknown) explain_by_position(analyzer, history, by_offset);
   by_offset.symptom.set({"keyless", !history.has_keys});
   const bool is_covered = history.out_of_key_order.total() <= by_offset.amount;
   analyzer.add(std::move(by_offset));

@@ -208,7 +208,7 @@ KAFKASIM_FIGURE(refetched, order, count, kRealGroup, "fetched again",
 KAFKASIM_FIGURE(processed_again, order, problem, kReaders, "processed again",
   "The records that the application finished more than once, counted for each repetition.",
   .source = {"processed_again"}, .harm = repeated_work, .why = Kind::duplicated, .problem = Listing::expected,
-  .similar = {{Figure::duplicated, "warning.only.same-offset"}}, .word = "processed again")
+  .word = "processed again")
 KAFKASIM_FIGURE(dead_lettered_again, order, problem, kGroups, "dead-lettered again",
   "The extra copies that the group wrote to a dead letter topic.",
   .source = {"dead_lettered_again"}, .harm = repeated_work, .why = Kind::duplicated, .problem = Listing::none)

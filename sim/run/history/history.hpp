@@ -203,6 +203,8 @@ struct WorkedRecord {
 
 /// Returns the key of a record, or nullopt for a null key.
 using KeyLookup = std::function<std::optional<std::string>(const RecordOrigin&)>;
+/// Returns the log of the records, or null if no broker has it.
+using LogLookup = std::function<const core::Log*()>;
 
 struct PartitionHistory;
 
@@ -285,8 +287,6 @@ struct GroupHistory {
                                std::int64_t to) const;
   /// The offsets of `span` that poll() has returned, if it has also returned their records.
   IntervalSet received(TopicPartition tp, const RecordSpan& span) const;
-  /// The offsets of `span` that the group has processed, if it has also processed their records.
-  IntervalSet already_processed(TopicPartition tp, const RecordSpan& span) const;
   /// The offsets of an entry of `dropped` whose records no member has finished.
   IntervalSet unfinished(const DeliveredPartition& partition, std::int64_t first) const;
   std::vector<Unworked> unworked() const;
@@ -477,7 +477,7 @@ class History {
   /// The member has finished the first of these records at `first_done`, and the others `spacing` apart. `first`
   /// may be null, and gets those that count for `time_to_processed`.
   void processed(HostIndex member, const PolledRecords& range, Instant first_done, Duration spacing,
-                 const KeyLookup& key_of, std::vector<TimedRecords>* first = nullptr);
+                 const KeyLookup& key_of, const LogLookup& log_of, std::vector<TimedRecords>* first = nullptr);
   /// The same of one that the application looked at by itself.
   void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event,
                       std::vector<TimedRecords>* first = nullptr);
@@ -619,6 +619,9 @@ class History {
   bool follows_earlier_records(const ReceivedRecords& records, RecordId id, HostIndex producer) const;
   void check_key_order(GroupHistory& group, HostIndex member, const RecordOrigin& record, const std::string& key,
                        Instant done) const;
+  /// The records of `span` that the group first processes now, after a higher offset of their key.
+  std::vector<Offset> overtaken_offsets(GroupHistory& group, const PolledRecords& range, const RecordSpan& span,
+                                        const KeyLookup& key_of, const core::Log* log) const;
   void record_reuse(const LogAppended& note, bool is_outdated);
   // history_deletions.cpp
   void on(HostIndex who, const TopicDeleted& note, Instant now);

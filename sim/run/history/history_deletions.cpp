@@ -44,6 +44,7 @@ void end_periods(PartitionHistory& partition, Instant now) {
 void forget_offsets(GroupHistory& group, TopicPartition tp, const PartitionHistory& partition) {
   if (const auto delivered = group.partitions.find(tp); delivered != group.partitions.end()) {
     delivered->second.handed_out = delivered->second.worked = delivered->second.worked_earlier = {};
+    delivered->second.looked_up = {};
     delivered->second.reached = {};
     delivered->second.dropped.clear();
   }

@@ -32,8 +32,7 @@ Value processing_count(const Asked& asked) {
 Value reprocessed(const Asked& asked) {
   const GroupHistory& group = worker_group(asked);
   Value total = processing_count<WorkAct::again>(asked);
-  if (group.redelivered == 0) return total;
-  IdMap<TopicPartition, IntervalSet> current;
+  IdMap<TopicPartition, IntervalSet> current;  // the ids of IdScheme::number have no partition
   for (const auto& [member, history] : group.members) {
     const ConsumerDriver* driver = asked.view.consumer_driver(member);
     if (driver == nullptr) continue;
@@ -47,11 +46,11 @@ Value reprocessed(const Asked& asked) {
       const auto passed = static_cast<std::int32_t>(first - range->first.value());
       for (const RecordSpan& span :
            asked.view.history().identify(*range->batch, range->skip + passed, static_cast<std::int32_t>(end - first))) {
-        const IntervalSet again = group.already_processed(range->partition, span);
-        total.number += again.size();
-        each_gap(again, span.offset, span.end_offset(), [&](std::int64_t from, std::int64_t to) {
-          total.number += current[range->partition].insert(span.id + from - span.offset, span.id + to - span.offset);
-        });
+        const IntervalSet& processed = group.records_like(group.partitions.at(range->partition), span.id).processed;
+        IntervalSet& ids = current[id_scheme(span.id) == IdScheme::number ? TopicPartition{} : range->partition];
+        total.number += processed.count(span.id, span.end_id());
+        each_gap(processed, span.id, span.end_id(),
+                 [&](RecordId from, RecordId to) { total.number += ids.insert(from, to); });
       }
     }
   }
@@ -134,13 +133,12 @@ constexpr Name kProcessingMetrics[] = {
      "The number of distinct records that the application skipped because processing failed.",
      processing_count<WorkAct::given_up, &WorkIncident::distinct>},
     {"processed_again", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "The number of times that the group processed a record that it had already processed. With `on.failure`, "
-     "`workers` or `deduplicate`, and in pipelines, processing a duplicate in the log counts too.",
+     "The number of times that the group processed a record that it had already processed. A duplicate in the log "
+     "counts too.",
      reprocessed},
     {"processed_out_of_order", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that were first processed after a higher offset with the same key and partition; records "
-     "without a key count as one key. It is measured only with `on.failure`, `workers` or `deduplicate`, and in "
-     "pipelines. Otherwise it is 0.",
+     "without a key count as one key.",
      processing_count<WorkAct::overtaken>},
     {"out_of_key_order", "G", Measure::final, Dimension::count, kWork,
      "The number of records that the group first processed after a record with the same key that the same producer "

@@ -69,15 +69,4 @@ std::int64_t records_at(const core::Log& log, const IntervalSet& offsets, std::i
   return count;
 }
 
-const core::Log* authoritative_log(const View& view, TopicPartition tp) {
-  if (const core::Partition* const leader = view.leader_replica(tp)) return &leader->log();
-  const PartitionRegistration* const registration = view.metadata().partition(tp);
-  if (registration == nullptr) return nullptr;
-  const core::Log* longest = nullptr;
-  for (const BrokerId replica : registration->replicas)
-    if (const core::Log* const log = view.log(tp, replica))
-      if (longest == nullptr || log->log_end() > longest->log_end()) longest = log;
-  return longest;
-}
-
 }  // namespace kafkasim::sim

@@ -1,10 +1,11 @@
-// Which log counts as that of a partition, and how many records it has between two offsets.
+// How many records a log has between two offsets.
 #pragma once
 
 #include <cstdint>
 
 #include "core/base/ids.hpp"
 #include "sim/run/history/interval_set.hpp"
+#include "sim/run/world/view.hpp"
 
 namespace kafkasim::core {
 class Log;
@@ -13,11 +14,7 @@ class Log;
 namespace kafkasim::sim {
 
 class History;
-class View;
 struct GroupHistory;
-
-/// The leader's log. Without a leader it is the longest log of any replica, or null if there is none.
-const core::Log* authoritative_log(const View& view, TopicPartition tp);
 
 /// The number of data records at the offsets [from, to), where from <= to. With `read_committed`, aborted records do
 /// not count. Each deleted offset counts as one record, so take such offsets from GroupHistory::expected_offsets().

@@ -153,6 +153,7 @@ void report_processed(World& world, const ConsumerDriver& driver, const PolledRe
       world.observer->record_finished(world, driver.host, range.partition, range.first + i, nullptr, true);
   world.history.processed(
       driver.host, range, first_done, spacing, [&world](const RecordOrigin& record) { return key_of(world, record); },
+      [&world, &range] { return authoritative_log(View{world}, range.partition); },
       world.observer != nullptr ? world.observer->first_processed : nullptr);
 }
 

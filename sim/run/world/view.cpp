@@ -315,4 +315,15 @@ TransactionalId View::transactional_id(std::string_view text) const {
   return id_by_name<TransactionalId>(world_->plan->index->transactional_ids, text);
 }
 
+const core::Log* authoritative_log(const View& view, TopicPartition tp) {
+  if (const core::Partition* const leader = view.leader_replica(tp)) return &leader->log();
+  const PartitionRegistration* const registration = view.metadata().partition(tp);
+  if (registration == nullptr) return nullptr;
+  const core::Log* longest = nullptr;
+  for (const BrokerId replica : registration->replicas)
+    if (const core::Log* const log = view.log(tp, replica))
+      if (longest == nullptr || log->log_end() > longest->log_end()) longest = log;
+  return longest;
+}
+
 }  // namespace kafkasim::sim

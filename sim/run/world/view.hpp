@@ -179,4 +179,7 @@ class View {
   std::optional<Instant> now_{};
 };
 
+/// The leader's log. Without a leader it is the longest log of any replica, or null if there is none.
+const core::Log* authoritative_log(const View& view, TopicPartition tp);
+
 }  // namespace kafkasim::sim

@@ -414,9 +414,6 @@ class HarmFinder {
 
   void check_related_metrics() {
     for (const RelatedMetric& row : related_metrics(metric_->name.name->name)) {
-      if (const GroupSpec* group = view_.group_spec(metric_->name.subject.group);
-          row.written == "processed_again" && group != nullptr && group->prototype.deduplicate != Deduplicate::none)
-        continue;  // the metric then covers the duplicates in the log
       const std::size_t open = row.meant.find('(') + 1;
       const std::string rest = (row.meant.ends_with("S)") ? ", " + metric_->name.subject.word : "") + ")" +
                                (row.bound.empty() ? parts_.bound : std::string{row.bound});

@@ -42,6 +42,7 @@ struct DeliveredPartition {
   IntervalSet handed_out;                       // the offsets that poll() has returned, with any record
   IntervalSet worked;                           // the offsets whose latest delivered record is processed
   IntervalSet worked_earlier;                   // the offsets at which a replaced record was processed
+  IntervalSet looked_up;                        // GroupHistory::latest_done covers the processed records among these
   DenseMap<LeaderEpoch, std::int64_t> reached;  // by leader epoch: after the highest offset that is not replaced
   std::int64_t delivered = 0;                   // records, repeated ones included
   std::int64_t processed = 0;
@@ -53,7 +54,7 @@ struct DeliveredPartition {
   Instant worked_until = kEarliest;         // the latest known time at which a member was processing its records
   friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;
   FIELDS(records, handed_out, worked, worked_earlier, reached, delivered, processed, out_of_order, dropped, aborted,
-         aborted_read_committed, aborted_read_uncommitted, last_member, worked_until)
+         aborted_read_committed, aborted_read_uncommitted, last_member, worked_until, looked_up)
 
   void add_aborted(Instant now, std::int64_t count, bool read_committed) {
     aborted.add(now, count);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/log/log.hpp"
 #include "sim/run/history/history.hpp"
 
 namespace kafkasim::sim {
@@ -90,6 +91,7 @@ void forget_replaced(DeliveredPartition& at, LeaderEpoch last_epoch, std::int64_
     for (const auto& [from, to] : at.worked.intervals())
       if (from < end && to > begin) at.worked_earlier.insert(std::max(from, begin), std::min(to, end));
     at.worked.erase(begin, end);
+    at.looked_up.erase(begin, end);
     end = begin;
   }
 }
@@ -120,6 +122,37 @@ std::int64_t deliver_offsets(const GroupHistory& group, DeliveredPartition& at, 
   return again.size();
 }
 
+// Whether the group has processed a later record of this key. Otherwise this one becomes the latest. Records without a
+// key count as one key. `is_original` is false for the copy in a retry topic.
+bool is_overtaken(GroupHistory& group, const RecordOrigin& record, const std::optional<std::string>& key,
+                  bool is_original) {
+  const std::pair place{record.epoch, record.offset};
+  auto& latest = group.latest_done.try_emplace({record.partition, key.value_or("")}, place).first->second;
+  const auto is_replaced = [&](const DeliveredPartition& at) {
+    return at.worked_earlier.contains(latest.second.value()) && !at.worked.contains(latest.second.value());
+  };
+  if (place < latest &&
+      !(is_original && latest.first == record.epoch && is_replaced(group.partitions.at(record.partition))))
+    return true;
+  latest = place;
+  return false;
+}
+
+// Calls visit(record, key) for each record of the span.
+template <class Visit>
+void each_key(const RecordSpan& span, TopicPartition tp, LeaderEpoch epoch, const KeyLookup& key_of, Visit&& visit) {
+  Offset offset{span.offset};
+  const auto visit_run = [&](RecordSource source, std::int64_t number, std::int32_t count, bool lacks_key) {
+    for (std::int32_t i = 0; i < count; ++i, offset = offset + 1) {
+      const RecordOrigin record{source, number + i, tp, offset, 0, epoch};
+      visit(record, lacks_key ? std::nullopt : key_of(record));
+    }
+  };
+  if (span.runs == nullptr) return visit_run({0, tp}, span.offset, span.count, false);
+  each_part(*span.runs, span.skip, span.count,
+            [&](const RecordRun& run) { visit_run({span.producer, {}}, run.first, run.count, run.lacks_key); });
+}
+
 }  // namespace
 
 void DeliveredPartition::take_up(std::int64_t begin, std::int64_t end) {
@@ -146,15 +179,6 @@ IntervalSet GroupHistory::received(TopicPartition tp, const RecordSpan& span) co
   IntervalSet offsets = offsets_with_ids(span, records_like(at->second, span.id).delivered);
   each_gap(at->second.handed_out, span.offset, span.end_offset(),
            [&](std::int64_t from, std::int64_t to) { offsets.erase(from, to); });
-  return offsets;
-}
-
-IntervalSet GroupHistory::already_processed(TopicPartition tp, const RecordSpan& span) const {
-  const DeliveredPartition& at = partitions.at(tp);
-  IntervalSet offsets = offsets_with_ids(span, records_like(at, span.id).processed);
-  each_gap(at.worked, span.offset, span.end_offset(), [&](std::int64_t begin, std::int64_t end) {
-    each_gap(at.worked_earlier, begin, end, [&](std::int64_t from, std::int64_t to) { offsets.erase(from, to); });
-  });
   return offsets;
 }
 
@@ -305,8 +329,44 @@ void History::check_key_order(GroupHistory& group, HostIndex member, const Recor
   count_incident(group, act, record.partition, 1, member, record.offset, done);
 }
 
+// A group that processes in the order of the log does not pay for `latest_done`. The keys of its higher offsets are
+// looked up in the log when it first goes back.
+[[gnu::cold]] std::vector<Offset> History::overtaken_offsets(GroupHistory& group, const PolledRecords& range,
+                                                             const RecordSpan& span, const KeyLookup& key_of,
+                                                             const core::Log* log) const {
+  const TopicPartition tp = range.partition;
+  DeliveredPartition& at = group.partitions.at(tp);
+  const auto remember = [&](const RecordOrigin& record, const auto& key) { is_overtaken(group, record, key, true); };
+  const auto look_up = [&](std::int64_t begin, std::int64_t end) {
+    auto batch = std::partition_point(log->batches().begin(), log->batches().end(),
+                                      [begin](const Batch& one) { return one.next_offset().value() <= begin; });
+    for (; batch != log->batches().end() && batch->base_offset.value() < end; ++batch) {
+      const std::int64_t base = batch->base_offset.value(), first = std::max(begin, base);
+      const auto count = static_cast<std::int32_t>(std::min(end, batch->next_offset().value()) - first);
+      for (const RecordSpan& higher : identify(*batch, static_cast<std::int32_t>(first - base), count))
+        each_common_range(group.records_like(at, higher.id).processed, higher.id, higher.end_id(),
+                          [&](RecordId from, RecordId to) {
+                            each_key(higher.part(from, to), tp, batch->leader_epoch, key_of, remember);
+                          });
+    }
+  };
+  if (log != nullptr) {
+    each_gap(at.looked_up, span.offset, at.worked.end_value(),
+             [&](std::int64_t begin, std::int64_t end) { each_common_range(at.worked, begin, end, look_up); });
+    at.looked_up.insert(span.offset, at.worked.end_value());
+  }
+  std::vector<Offset> offsets;
+  each_gap(group.records_like(at, span.id).processed, span.id, span.end_id(), [&](RecordId from, RecordId to) {
+    each_key(span.part(from, to), tp, range.batch->leader_epoch, key_of,
+             [&](const RecordOrigin& record, const auto& key) {
+               if (is_overtaken(group, record, key, true)) offsets.push_back(record.offset);
+             });
+  });
+  return offsets;
+}
+
 void History::processed(HostIndex member, const PolledRecords& range, Instant first_done, Duration spacing,
-                        const KeyLookup& key_of, std::vector<TimedRecords>* first) {
+                        const KeyLookup& key_of, const LogLookup& log_of, std::vector<TimedRecords>* first) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
   const TopicPartition tp = range.partition;
@@ -341,8 +401,10 @@ void History::processed(HostIndex member, const PolledRecords& range, Instant fi
       });
     });
     if (!was_deleted(at, tp, range.first)) {
-      if (const std::int64_t again = known == 0 ? 0 : group->already_processed(tp, span).size(); again > 0)
-        count_incident(*group, WorkAct::again, tp, again, member, range.first, done_at(span.offset));
+      if (known > 0) count_incident(*group, WorkAct::again, tp, known, member, range.first, done_at(span.offset));
+      if (known < span.count && span.offset < at.worked.end_value()) [[unlikely]]
+        for (const Offset offset : overtaken_offsets(*group, range, span, key_of, log_of()))
+          count_incident(*group, WorkAct::overtaken, tp, 1, member, offset, done_at(offset.value()));
       at.worked.insert(span.offset, span.end_offset());
     }
     if (known > 0)
@@ -409,17 +471,8 @@ void History::worked_through(HostIndex member, const WorkedRecord& record, Insta
     if (first != nullptr) first->push_back(timed);
   }
   if (record.key && !is_in_order) check_key_order(*group, member, origin, *record.key, now);
-  if (deleted) return;
-  // Without keys it is the partition that has an order.
-  const std::pair place{origin.epoch, origin.offset};
-  auto& latest = group->latest_done.try_emplace({origin.partition, record.key.value_or("")}, place).first->second;
-  const bool is_replaced = place < latest && latest.first == origin.epoch && origin.partition == input.partition &&
-                           at.worked_earlier.contains(latest.second.value()) &&
-                           !at.worked.contains(latest.second.value());
-  if (place < latest && !is_replaced)
+  if (!deleted && is_overtaken(*group, origin, record.key, origin.partition == input.partition))
     acted(member, WorkAct::overtaken, record, now, event);
-  else
-    latest = place;
 }
 
 [[gnu::cold]] void History::dropped(HostIndex member, TopicPartition tp, const RecordSpan& records, Instant now) {
