@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -32,10 +33,11 @@ struct UnconfirmedChange {
 struct ConsumerGroups {
   IdMap<GroupId, ConsumerGroup> groups;
   std::map<std::uint64_t, UnconfirmedChange> unconfirmed;  // by the token of the write; empty between turns
+  std::set<DeadlineKey> initial_sessions;                  // no request has renewed them since start_timers()
   SubscribableTopics topics;
   ConsumerGroupRules rules;
   friend bool operator==(const ConsumerGroups&, const ConsumerGroups&) = default;
-  FIELDS(groups, unconfirmed, topics, rules)
+  FIELDS(groups, unconfirmed, initial_sessions, topics, rules)
 };
 
 /// One request or deadline of a consumer group, from its start until its records are handed to the broker.

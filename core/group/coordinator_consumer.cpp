@@ -16,13 +16,19 @@ constexpr DeadlineKey::Kind kDeadlineKinds[] = {DeadlineKey::Kind::session, Dead
                                                 DeadlineKey::Kind::join, DeadlineKey::Kind::sync,
                                                 DeadlineKey::Kind::patterns};
 
-void change_timers(const std::vector<ConsumerTimerChange>& changes, GroupId group, Deadlines& deadlines, Instant now) {
+void change_timers(const std::vector<ConsumerTimerChange>& changes, GroupId group, Deadlines& deadlines,
+                   std::set<DeadlineKey>& initial_sessions, Instant now) {
   for (const ConsumerTimerChange& change : changes) {
     const DeadlineKey key{group, kDeadlineKinds[static_cast<std::size_t>(change.timer)], change.member};
-    if (!change.delay)
-      deadlines.cancel(key);
-    else if (!change.keeps_running || deadlines.of(key) == kNever)
+    if (change.keeps_running && deadlines.of(key) != kNever) continue;
+    if (change.delay)
       deadlines.set(key, later(now, *change.delay));
+    else
+      deadlines.cancel(key);
+    if (change.keeps_running && change.timer == ConsumerTimer::session)
+      initial_sessions.insert(key);
+    else
+      initial_sessions.erase(key);
   }
 }
 
@@ -57,7 +63,7 @@ ConsumerOperation GroupCoordinator::begin(GroupId group, const Turn& turn) {
 bool GroupCoordinator::finish(const Route& to, ConsumerOperation&& operation, Turn& turn) {
   ConsumerStep& step = operation.step;
   UnconfirmedChange& change = operation.change;
-  change_timers(step.timers, change.group, deadlines_, turn.now);
+  change_timers(step.timers, change.group, deadlines_, consumer_->initial_sessions, turn.now);
   for (ConsumerGroupRecord& record : step.records) operation.records.push_back({std::move(record)});
   change.undo = std::move(step.undo);
   change.notes = std::move(step.notes);
@@ -122,7 +128,7 @@ void GroupCoordinator::revert(GroupShard& shard, UnconfirmedChange&& change, Err
 void GroupCoordinator::start_consumer_timers(GroupId id, const Turn& turn) {
   ConsumerOperation operation = begin(id, turn);
   consumer_->groups.at(id).start_timers(operation.step);
-  change_timers(operation.step.timers, id, deadlines_, turn.now);
+  change_timers(operation.step.timers, id, deadlines_, consumer_->initial_sessions, turn.now);
 }
 
 void GroupCoordinator::replay_consumer_records(const GroupRecords& records) {
@@ -151,7 +157,8 @@ bool GroupCoordinator::on_consumer_deadline(const Route& to, const DeadlineKey& 
   const auto timer = std::find(std::begin(kDeadlineKinds), std::end(kDeadlineKinds), key.kind) - kDeadlineKinds;
   ConsumerOperation operation = begin(key.group, turn);
   operation.change.trigger = key;
-  consumer_->groups.at(key.group).on_timer(static_cast<ConsumerTimer>(timer), key.member, operation.step);
+  consumer_->groups.at(key.group).on_timer(static_cast<ConsumerTimer>(timer), key.member,
+                                           consumer_->initial_sessions.contains(key), operation.step);
   return finish(to, std::move(operation), turn);
 }
 

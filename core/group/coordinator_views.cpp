@@ -20,9 +20,11 @@ MemberDescription description_of(const ClassicGroup& group, const GroupMember& m
           .rebalance_timeout = member.rebalance_timeout};
 }
 
-MemberDescription description_of(const ConsumerGroup& group, const MemberId& id, const BrokerConfig& config) {
+MemberDescription description_of(const ConsumerGroup& group, const MemberId& id, const BrokerConfig& config,
+                                 bool has_initial_session) {
   const ConsumerMember& member = group.members().at(id);
   const ConsumerMemberMetadata& metadata = *member.metadata;
+  const bool has_group_timeout = !metadata.classic || has_initial_session;
   return {.id = id,
           .client = metadata.client,
           .listed_client = metadata.client,
@@ -34,9 +36,10 @@ MemberDescription description_of(const ConsumerGroup& group, const MemberId& id,
           .assigned = without_epochs(member.current().assigned),
           .target = member.target(),
           .pending_revocation = without_epochs(member.current().pending_revocation),
-          .session_timeout = metadata.classic ? metadata.classic->session_timeout
-                                              : effective_config(config, group.id()).session_timeout,
-          .rebalance_timeout = metadata.rebalance_timeout};
+          .session_timeout = has_group_timeout ? effective_config(config, group.id()).session_timeout
+                                               : metadata.classic->session_timeout,
+          .rebalance_timeout = metadata.rebalance_timeout,
+          .has_group_timeout = has_group_timeout};
 }
 
 }  // namespace
@@ -72,13 +75,15 @@ std::optional<GroupDescription> GroupCoordinator::describe(GroupId id) const {
 }
 
 std::optional<MemberDescription> GroupCoordinator::describe(GroupId id, const MemberId& member) const {
+  const DeadlineKey session{id, DeadlineKey::Kind::session, member};
   std::optional<MemberDescription> description;
   if (const ConsumerGroup* consumer = consumer_group(id)) {
-    if (consumer->member(member) != nullptr) description = description_of(*consumer, member, config_);
+    if (consumer->member(member) != nullptr)
+      description = description_of(*consumer, member, config_, consumer_->initial_sessions.contains(session));
   } else if (const ClassicGroup* classic = group(id)) {
     if (const GroupMember* known = classic->member(member)) description = description_of(*classic, *known);
   }
-  if (description) description->session_deadline = deadlines_.of({id, DeadlineKey::Kind::session, member});
+  if (description) description->session_deadline = deadlines_.of(session);
   return description;
 }
 

@@ -36,6 +36,7 @@ struct MemberDescription {
   Assignment pending_revocation;  // the member owns these until it acknowledges their revocation
   Duration session_timeout{};
   Duration rebalance_timeout{};
+  bool has_group_timeout = false;  // `session_timeout` is consumer.session.timeout.ms
   Instant session_deadline = kNever;
 };
 

@@ -62,7 +62,8 @@ class ConsumerGroup {
   std::vector<ConsumerGroupRecord> tombstones() const;
   /// Starts the timers that a new coordinator starts (R5.2), unless they are running.
   void start_timers(ConsumerStep& step) const;
-  void on_timer(ConsumerTimer timer, const MemberId& id, ConsumerStep& step);
+  /// `is_initial`: the timer is one of start_timers().
+  void on_timer(ConsumerTimer timer, const MemberId& id, bool is_initial, ConsumerStep& step);
 
   /// A join, a regular heartbeat or a leave (R5.20, R5.21). The request has passed validate_heartbeat().
   ConsumerGroupHeartbeatResponse heartbeat(const ConsumerGroupHeartbeatRequest& request, ConsumerStep& step);

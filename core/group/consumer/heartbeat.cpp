@@ -221,7 +221,7 @@ void ConsumerGroup::start_timers(ConsumerStep& step) const {
   }
 }
 
-void ConsumerGroup::on_timer(ConsumerTimer timer, const MemberId& id, ConsumerStep& step) {
+void ConsumerGroup::on_timer(ConsumerTimer timer, const MemberId& id, bool is_initial, ConsumerStep& step) {
   if (timer == ConsumerTimer::patterns) return resolve_patterns(step);
   const ConsumerMember* known = member(id);
   if (known == nullptr) return;  // another process replaced it, or the write that added it was refused
@@ -229,15 +229,18 @@ void ConsumerGroup::on_timer(ConsumerTimer timer, const MemberId& id, ConsumerSt
   const CurrentAssignment& current = known->current();
   Decision decision = Decision::member_session_expired;
   Duration limit = metadata.rebalance_timeout;
+  const bool has_group_timeout = !metadata.classic || is_initial;
   if (timer == ConsumerTimer::session) {
-    limit = metadata.classic ? metadata.classic->session_timeout : effective_config(step.config, id_).session_timeout;
+    limit = has_group_timeout ? effective_config(step.config, id_).session_timeout : metadata.classic->session_timeout;
   } else if (timer == ConsumerTimer::revocation) {
     if (current.state != MemberState::unrevoked_partitions || current.epoch == kStaticLeaveEpoch) return;
     decision = Decision::member_revocation_timed_out;
   } else {
     decision = timer == ConsumerTimer::join ? Decision::member_rejoin_timed_out : Decision::member_sync_timed_out;
   }
-  step.notes.emplace_back(decided(decision, id, nanoseconds(limit)));
+  Decided note = decided(decision, id, nanoseconds(limit));
+  note.consumer_protocol = has_group_timeout;
+  step.notes.emplace_back(std::move(note));
   remove({id}, Reason::expired, step);
 }
 

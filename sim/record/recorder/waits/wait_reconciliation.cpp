@@ -104,7 +104,7 @@ void WaitReader::add_reconciling_member(std::int32_t group, const core::MemberDe
   if (!same_process || silent || network_partition_between(host.index, leader_of(state.offsets_partition)->index)) {
     next.kind = member.instance_id.empty() ? WaitKind::session : WaitKind::static_session;
     next.limit = member.session_timeout.count();
-    next.consumer_protocol = !classic;
+    next.consumer_protocol = member.has_group_timeout;
   } else if (member_at(host.index).step == ConsumerDriver::Step::closing) {
     return static_cast<void>(blame_process(host));
   } else if (member.epoch == kStaticLeaveEpoch) {  // it has exceeded max.poll.interval.ms
