@@ -108,12 +108,15 @@ class ProblemList {
         const FindingStep* lead = result_.findings[index].explanation.find(FindingStep::Emphasis::lead);
         return lead != nullptr && lead->is(StepKind::uncommitted);
       });
+    const bool counts_outputs = figure.role == ClientRole::pipeline && !kind.is_time();
+    if (counts_outputs && shares_counts(result_, figure.client)) return;
     Problem problem{kind.figure, *kind.why, figure.client, figure.amount, !is_wait(*kind.why), own};
     if (!is_notable(problem, own)) return;
     problem.of_start_up = !own.empty() && std::all_of(own.begin(), own.end(), [&](std::size_t index) {
       return is_start_up_effect(result_, result_.findings[index]);
     });
     problem.statement = measured.statement();
+    if (counts_outputs) name_sharing_pipelines(problem);
     if (problem.figure == Figure::pause || problem.figure == Figure::outage) problem.statement.set({"count", 1});
     if (problem.figure == Figure::pause) problem.statement.set({"partitions", Message{"problem.a-partition"}});
     (problem.is_sum ? add_record_parts : add_episodes)(result_, problem);
@@ -124,6 +127,14 @@ class ProblemList {
     if (kind.is_time() && kind.figure != Figure::max_time_to_processed)
       waits_[figure.client].push_back(problems_.size());
     problems_.push_back(std::move(problem));
+  }
+
+  void name_sharing_pipelines(Problem& problem) const {
+    std::vector<std::string> others;
+    for (const auto& [name, figures] : result_.effects)
+      if (figures.same_as == problem.client) others.push_back(name);
+    if (!others.empty())
+      problem.statement.set({"client", Message{"name.pipeline", {{"name", problem.client}, {"others", others}}}});
   }
 
   // Several figures measure one wait. A later one is a problem of its own only if it is clearly longer.

@@ -36,6 +36,7 @@ struct ClientCells {
   std::string metric{};
   Dimension dimension = Dimension::any;
   std::string remark{};  // its values in the rows that this row stands for
+  bool is_shared = false;  // an earlier pipeline has counted the same records
 };
 
 struct CollectedRow {
@@ -50,6 +51,7 @@ struct CollectedRow {
 struct EqualClients {
   std::vector<std::string> names;
   ReducedCells reduced;
+  std::size_t counts = 0;  // the clients that have counted different records
 };
 
 // The latencies of equal clients always differ a little. If all times are below 1 s and within a tenth of each other,
@@ -132,6 +134,8 @@ class TableLines {
     ClientCells& cells = clients[place->second];
     cells.cells[run] = measurement.shown != nullptr ? shown_cell(*measurement.shown) : TableCell{measurement.value};
     cells.cells[run].is_estimate = measurement.is_estimate;
+    if (side == ClientSide::pipeline && adds_up(measurement.type->kind))
+      cells.is_shared = shares_counts(result, measurement.client);
     if (is_new && measurement.type->is_metric) cells.metric = figure_call(measurement.type->figure, measurement.client);
     if (measurement.shown != nullptr) cells.metric = measurement.shown->expression;
     cells.dimension = measurement.shown != nullptr ? measurement.shown->dimension : measurement.type->dimension();
@@ -324,6 +328,7 @@ class TableLines {
           by_text.try_emplace(joined(columns_.texts(reduced)) + joined(reduced.notes), entries.size());
       if (is_new) entries.push_back({{}, std::move(reduced)});
       entries[place->second].names.push_back(client.client);
+      entries[place->second].counts += client.is_shared ? 0 : 1;
     }
     return entries;
   }
@@ -336,7 +341,7 @@ class TableLines {
 
   // A count that several clients share must not look like their total.
   std::string client_names(const CollectedRow& row, const EqualClients& entry) const {
-    const bool is_clear = entry.names.size() == 1 || row.type->kind == RowKind::time || is_zero(entry);
+    const bool is_clear = entry.counts <= 1 || row.type->kind == RowKind::time || is_zero(entry);
     if (entry.names.size() == clients_on_side(row)) return is_clear ? "" : say("summary.client.each");
     std::string names;
     for (const std::string& client : entry.names) names += (names.empty() ? "" : ", ") + client;
@@ -359,7 +364,7 @@ class TableLines {
     std::vector<TableCell> cells(runs_);
     const ClientCells* worst = &row.clients.front();
     for (const ClientCells& client : row.clients) {
-      for (std::size_t run = 0; run < runs_; ++run) {
+      for (std::size_t run = 0; run < runs_ && !client.is_shared; ++run) {
         combine_values(row.type->kind, client.cells[run].value, cells[run].value);
         cells[run].is_estimate |= client.cells[run].is_estimate;
       }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "core/client/producer.hpp"
 #include "core/group/coordinator.hpp"
@@ -258,6 +259,7 @@ class Filler {
 
   void effects() {
     const FieldReader pipelines{result_fields::kPipeline, {"pipeline"}};
+    std::map<std::tuple<std::string, std::vector<std::string>, std::string>, std::string> names;
     for (const auto& [pipeline, of] : verdict_.pipelines) {
       Subject subject;
       subject.process = pipeline;
@@ -267,7 +269,11 @@ class Filler {
       one.set("unfounded", of.unfounded);
       for (const GroupSpec& group : view_.scenario().consumers)
         for (const MemberSpec& member : group.members)
-          if (member.pipeline.name == pipeline) one.group = group.name;
+          if (member.pipeline.name == pipeline) {
+            one.group = group.name;
+            const auto first = names.try_emplace({group.name, member.topics, member.pipeline.to}, pipeline).first;
+            if (first->second != pipeline) one.same_as = first->second;
+          }
       result_.effects.emplace_back(pipeline, std::move(one));
     }
   }
@@ -591,5 +597,10 @@ Result make_result(const Simulation& simulation, Verdict& verdict, LagMeter& lag
 
 Result::Result() = default;
 DEFINE_SPECIAL_MEMBERS(Result)
+
+bool shares_counts(const Result& result, std::string_view client) {
+  const EffectFigures* figures = find_figures(result.effects, client);
+  return figures != nullptr && !figures->same_as.empty();
+}
 
 }  // namespace kafkasim::sim

@@ -140,6 +140,7 @@ struct AffectedInputFigures {
 struct EffectFigures : Figures<result_fields::kPipeline> {
   std::vector<AffectedInputFigures> affected{};  // of those with another effect than one; known with the story
   std::string group{};                           // of its consumers; not in the document
+  std::string same_as{};  // the first pipeline with the same group and topics, which has the same counts; or ""
 };
 
 using SenderFigures = Figures<result_fields::kSender>;
@@ -382,5 +383,8 @@ Result make_result(const Simulation& simulation, Verdict& verdict, LagMeter& lag
 
 /// Places of the answers to a question that all variants bear out which have a say in it: of a good question one.
 std::vector<std::size_t> right_answers(const std::vector<Result>& variants, std::size_t question);
+
+/// Whether the client is a pipeline whose counts are those of an earlier pipeline.
+bool shares_counts(const Result& result, std::string_view client);
 
 }  // namespace kafkasim::sim

@@ -174,7 +174,9 @@ void each_amount(const Result& result, SymptomKind kind, std::string_view filter
     if (counts(name)) add(name, producer_amount(figures, kind));
   for (const auto& [name, figures] : result.delivery)
     if (counts(name)) add(name, group_amount(figures, kind));
-  for (const auto& [name, figures] : result.effects) visit(name, pipeline_amount(figures, kind));
+  for (const auto& [name, figures] : result.effects)
+    if (figures.same_as.empty() || !matches_client(figures.same_as, filter))
+      visit(name, pipeline_amount(figures, kind));
   if (result.outside) {
     for (const auto& [name, figures] : result.outside->groups) visit(name, real_group_amount(figures, kind));
     for (const auto& [name, figures] : result.outside->applications) {
