@@ -257,3 +257,15 @@ def test_the_seeds_of_all_variants_end_with_one_table_of_ranges() -> None:
                   for seed in (1, 2, 3))
     table = cells(last_screen(run(scenario, "--seeds", "1..3")))
     assert printed_value(table, label, column="b") == f"{lags[0]} to {lags[2]}"
+
+
+def test_pipelines_with_one_group_count_each_input_once() -> None:
+    scenario = WARM + """topics: { in: { partitions: 2 }, out: {} }
+producers: { shop: { topic: in, rate: 20/s, partition: round_robin } }
+pipelines: { a: { from: [in], to: out, group: g }, b: { from: [in], to: out, group: g } }
+"""
+    table = cells(run(scenario))
+    assert [(cell.clients, cell.text) for cell in table if cell.label == "inputs with one output"] == [("", "600")]
+    replay = scenario + "timeline: [{ at: 10s, seek: g, to: beginning }]\n"
+    problems = json.loads(run(replay, "--json"))["problems"]
+    assert len([problem for problem in problems if problem["metric"] == "twice"]) == 1

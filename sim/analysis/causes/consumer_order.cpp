@@ -40,7 +40,7 @@ void explain_by_application(const GroupSpec& group, const GroupHistory& history,
   }
 }
 
-// A group that has passed over records and later goes back to them processes them late. The cause is that of its return.
+// A group that skips records and later goes back to them processes them late, for the reason for which it goes back.
 void explain_by_position(const Analyzer& analyzer, const GroupHistory& history, Finding& finding) {
   const Finding* last = nullptr;
   for (const auto& [key, incident] : history.work) {

@@ -11,7 +11,7 @@ std::span<const Template> fact_templates() {
       {"name.producer", "producer {name}"},
       {"name.consumer", "consumer {name}"},
       {"name.group", "[{kind} ]group {name}", "kind name"},
-      {"name.pipeline", "pipeline {name}[, together with {others},]"},
+      {"name.pipeline", "pipeline {name}[, together with {others},]", "name others"},
       {"name.run", "the run"},
       {"name.topic", "topic {name}"},
       {"amount.time", "{time}", "time"},

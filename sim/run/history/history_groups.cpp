@@ -1,6 +1,5 @@
 #include <algorithm>
 #include <cstdint>
-#include <iterator>
 #include <utility>
 
 #include "core/base/has_element.hpp"
@@ -310,7 +309,7 @@ void History::read_commits(TopicPartition tp, const core::Log& log, Offset high_
   Offset& position = burrow_positions_.try_emplace(tp, Offset{0}).first->second;
   position = std::min(position, log.log_end());
   auto batch = log.batches().end();
-  while (batch != log.batches().begin() && std::prev(batch)->base_offset >= position) --batch;
+  while (batch != log.batches().begin() && (batch - 1)->base_offset >= position) --batch;
   for (; batch != log.batches().end() && batch->next_offset() <= high_watermark; ++batch) {
     position = batch->next_offset();
     const GroupRecords* records = batch->contents ? get_if<GroupRecords>(&*batch->contents) : nullptr;

@@ -185,7 +185,8 @@ struct Performer {
   }
 
   void report_commits(const HighWatermarkMoved& moved) {
-    const core::Partition* replica = host.broker()->partition(moved.partition);
+    const core::Broker* broker = host.broker();
+    const core::Partition* replica = broker == nullptr ? nullptr : broker->partition(moved.partition);
     if (replica != nullptr && replica->is_leader())
       world.history.read_commits(moved.partition, replica->log(), moved.to, world.now());
   }

@@ -22,9 +22,9 @@ void report_last_work(World& world, HostIndex member, const std::vector<TopicPar
 /// The open pauses of a member that this network fault separates from its coordinator, and that cannot fetch.
 std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostIndex member, const EntryState& fault);
 
-/// Tells the history these pauses before the fault ends. They continue until the member consumes again.
+/// Tells the history these pauses before the fault ends. A pause continues until the member consumes again.
 void report_unreachable(World& world, HostIndex member, const EntryState& fault);
-/// The same for all faults, before the member gives up partitions or its process ends.
+/// Reports the pauses of all faults, before the member gives up partitions or its process ends.
 void report_unreachable(World& world, HostIndex member);
 
 }  // namespace kafkasim::sim

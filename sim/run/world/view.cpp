@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/group/coordinator.hpp"
+#include "core/replication/partition.hpp"
 #include "core/transaction/coordinator.hpp"
 #include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/share_history.hpp"

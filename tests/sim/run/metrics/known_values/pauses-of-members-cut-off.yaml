@@ -10,6 +10,7 @@ timeline:
   - { id: healed, at: 41s, note: x }
 expect:
   - rebalances(g) == 0
-  - rebalance_pause(g) between 9.5s and 10.1s at healed
-  - rebalance_pause(g) between 9.5s and 10.1s
+  - rebalance_pause(g) between 10.9s and 11s at healed
+  - rebalance_pause(g) <= partition_gap(g)  # the pause lasts until TCP has retransmitted, and poll() returns records
+  - rebalance_pause(g) >= partition_gap(g) - 100ms
   - rebalance_pause(busy) == 0s
