@@ -164,8 +164,10 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   std::set<std::string> partitions;
   Span period = episode.span;
   bool has_repeats = false, begins_together = longest.symptom.find("later") == nullptr;
+  bool is_of_one_instance = true;
   for (const std::size_t index : episode.findings) {
     const Finding& finding = findings[index];
+    is_of_one_instance = is_of_one_instance && finding.client == longest.client;
     const bool is_repeat = !is_during(finding, episode);
     const bool has_new_partition = !finding.partition_names.empty() && !partitions.contains(finding.partition_names[0]);
     has_repeats = has_repeats || is_repeat;
@@ -195,6 +197,9 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
   // The figure can also be an outage of the whole producer that no single partition has.
   if (longest.amount < episode.amount - episode.amount / 100) partitions.clear();
   statement.set({"time", Duration{episode.amount}});
+  // The other instances of a producer can still write.
+  if (problem.figure == Figure::outage && is_of_one_instance && longest.client != problem.client)
+    statement.set({"client", client_message(ClientRole::producer, longest.client)});
   if (!partitions.empty())
     statement.set({"partitions", partitions_named(result, partitions, problem.figure == Figure::pause)});
   if (partitions.size() > 1) statement.set({"count", partitions.size()});
@@ -215,6 +220,8 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
 bool follows_from(const Result& result, const Problem& wait, const Problem& cause) {
   const ProblemPart& own = wait.parts.front();
   const Finding& finding = findings_of(result, wait)[own.findings.front()];
+  // An open transaction also holds back the records of other producers, and has its own fixes.
+  const bool is_held_back = finding.explanation.cause == Cause::open_transaction && cause.client != wait.client;
   for (const ProblemPart& episode : cause.parts) {
     bool has_causes = !own.causes.empty(), is_overload = false;
     for (const FindingStep& step : finding.causes) {
@@ -227,7 +234,7 @@ bool follows_from(const Result& result, const Problem& wait, const Problem& caus
       if (!is_time(other.kind) || shared_time(own.span, {other.from, other.to}) < Duration{}) continue;
       const bool is_as_long = !is_time(wait.kind) || 2 * own.amount <= 3 * other.amount;
       if (wait.kind == SymptomKind::controller || (has_causes && is_as_long) ||
-          (is_as_long && !is_overload && has_faults_of(other, finding)))
+          (is_as_long && !is_overload && !is_held_back && has_faults_of(other, finding)))
         return true;
     }
   }

@@ -85,6 +85,7 @@ std::optional<Problem> explained_problem(const Result& result, const Problem* li
   const auto with_episode = [](Problem problem, const ProblemPart& episode) {
     problem.parts = {episode};
     problem.total = episode.amount;
+    problem.statement = episode.statement;  // with its time, because the reruns measure only this episode
     return problem;
   };
   if (listed != nullptr)
@@ -92,11 +93,8 @@ std::optional<Problem> explained_problem(const Result& result, const Problem* li
   if (finding == nullptr) return std::nullopt;
   for (const Problem& problem : result.problems)
     for (const ProblemPart& episode : problem.parts)
-      if (!problem.is_sum && &findings_of(result, problem)[episode.findings.front()] == finding) {
-        Problem own = with_episode(problem, episode);
-        own.statement = episode.statement;
-        return own;
-      }
+      if (!problem.is_sum && &findings_of(result, problem)[episode.findings.front()] == finding)
+        return with_episode(problem, episode);
   return single_problem(result, *finding);
 }
 

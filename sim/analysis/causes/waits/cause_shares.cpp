@@ -37,6 +37,7 @@ CauseShares::CauseShares(const Analyzer& analyzer, const std::vector<WaitSlice>&
     : analyzer_{analyzer}, extent_{extent}, samples_{thinned(analyzer.facts.waits, slices)} {
   for (std::size_t i = 0; i < samples_.size(); ++i) read(i);
   if (extent.is_unbroken) total_ = std::max(total_, extent.span.end - extent.span.begin);
+  if (extent.is_pause) drop_unreadable_records();
   drop_overdue_heartbeats();
   drop_masked_faults();
   merge_repeats();
@@ -159,6 +160,22 @@ void CauseShares::add_part(const ListedCause& chain, const std::vector<const Lis
   count(parts_.emplace_back(CauseShare{&chain, part}), number, chain);
 }
 
+// A partition pauses because it has no working owner. It does not matter then whether its records could be read.
+void CauseShares::drop_unreadable_records() {
+  const auto holds_records = [&](const auto& seen) {
+    const ListedCause& chain = *seen.second;
+    return chain.fault && analyzer_.index.host_fact(fault_of(chain).host).is_server() &&
+           chain.partition == analyzer_.wait(samples_[seen.first].root).partition;
+  };
+  std::vector<bool> is_needed(samples_.size()), is_dropped(samples_.size());
+  for (CauseShare& share : shares_) {
+    for (const auto& seen : share.chains) (holds_records(seen) ? is_dropped : is_needed)[seen.first] = true;
+    if (auto chains = share.chains; std::erase_if(chains, holds_records) > 0) recount(share, std::move(chains));
+  }
+  for (std::size_t i = 0; i < samples_.size(); ++i)
+    if (is_dropped[i] && !is_needed[i]) total_ -= samples_[i].time;
+}
+
 // Something else than the next heartbeat keeps a group in a state that lasts for several heartbeat intervals.
 void CauseShares::drop_overdue_heartbeats() {
   constexpr std::int64_t kMostIntervals = 3;
@@ -194,7 +211,8 @@ void CauseShares::drop_masked_faults() {
   std::vector<Span> blocked;
   for (const CauseShare& share : shares_)
     if (const ListedCause& chain = *share.first;
-        chain.step && chain.partition.topic.known() && chain.fault && is_host_outage(fault_of(chain).kind))
+        chain.step && chain.partition.topic.known() && chain.fault && is_host_outage(fault_of(chain).kind) &&
+        !share.samples.empty())
       blocked.push_back({fault_of(chain).begin.at, samples_[share.samples.back()].span.end});
   if (blocked.empty() || extent_.is_of_many || root().kind == WaitKind::call) return;
   std::vector<bool> is_needed(samples_.size()), is_masked(samples_.size());

@@ -99,6 +99,7 @@ class CauseShares {
   CauseShare& share_of(const ListedCause& chain);
   bool waited_for_heartbeat();
   void add_part(const ListedCause& chain, const std::vector<const ListedCause*>& present, std::size_t number);
+  void drop_unreadable_records();
   void drop_overdue_heartbeats();
   void drop_masked_faults();
   void merge_repeats();

@@ -128,6 +128,38 @@ TEST_CASE("a wait has the causes of the closed list", "[causes]") {
   }
 }
 
+TEST_CASE("a broker that holds up the records of a partition is no cause of its pause", "[causes]") {
+  const Result result = run_with(
+      "cluster: { brokers: 3, racks: [a, b, c] }\ntopics: { t: { partitions: 6 } }\n"
+      "producers: { p: { topic: t, rate: 100/s, key: uniform(300), rack: a } }\n"
+      "consumers: { g: { topics: [t], members: 3, rack: [a, b, c], config: { session.timeout.ms: 15000 } } }\n"
+      "timeline: [{ at: 10s, isolate: rack c }]")[0];
+  const std::string causes = causes_of(result, Figure::pause);
+  CAPTURE(causes);
+  CHECK(causes.find("g/3") != std::string::npos);
+  CHECK(causes.find("cause.follower") == std::string::npos);
+  CHECK(causes.find("cause.leader") == std::string::npos);
+}
+
+TEST_CASE("a frozen instance has its own outage, and its open transaction stops a group", "[causes]") {
+  const Result result = run_with(
+      "topics: { t: { partitions: 4 }, out: { partitions: 2 } }\n"
+      "producers: { p: { topic: t, rate: 60/s, key: uniform(100) } }\n"
+      "pipelines: { etl: { from: t, to: out, instances: 2, delivery: transactional, process: 3ms,\n"
+      "                    config: { session.timeout.ms: 10000 } } }\n"
+      "consumers: { g: { topics: [out], config: { isolation.level: read_committed } } }\n"
+      "timeline: [{ at: 15s, freeze: etl/1, for: 20s }]")[0];
+  std::string outage_of;
+  bool names_transaction = false;
+  for (const Problem& problem : result.problems) {
+    if (problem.figure == Figure::outage) outage_of = problem.statement.find("client")->messages.front().text();
+    if (problem.client == "g" && !problem.is_consequence)
+      names_transaction = names_transaction || problem.parts.at(0).causes.at(0).id == Cause::open_transaction;
+  }
+  CHECK(outage_of.ends_with("etl/1"));
+  CHECK(names_transaction);
+}
+
 TEST_CASE("a commit that fails during a cooperative rebalance skips no record", "[causes]") {
   const Result result = run_with(
       "topics: { t: { partitions: 8 } }\nproducers: { p: { topic: t, rate: 300/s } }\n"
