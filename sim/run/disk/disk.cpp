@@ -6,15 +6,24 @@
 #include "core/base/invariant.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+// The part of a new access in which no slow append keeps the disk busy anyway.
+Duration added_work(const DiskQueue& disk, Instant from, Duration time) {
+  const Instant begin = std::max({from, disk.busy_until, disk.writes_until});
+  return time - std::min(time, std::max(disk.appends_until, begin) - begin);
+}
+
+}  // namespace
 
 Instant DiskQueue::serve(Instant from, Duration cost) {
-  work += scaled(cost);
+  work += added_work(*this, from, scaled(cost));
   busy_until = std::max(busy_until, from) + scaled(cost);
   return busy_until;
 }
 
 void DiskQueue::write_behind(Instant now, Duration cost) {
-  work += scaled(cost);
+  work += added_work(*this, now, scaled(cost));
   writes_until = std::max(writes_until, now) + scaled(cost);
 }
 

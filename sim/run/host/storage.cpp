@@ -35,6 +35,12 @@ Duration transfer(const World& world, std::int64_t bytes) {
   return time_of(bytes, world.scenario().cluster.disk.throughput_bytes);
 }
 
+// The time after `from` in which only slow appends keep the disk busy.
+Duration only_appends(const DiskQueue& disk, Instant from) {
+  const Instant begin = std::max({from, disk.busy_until, disk.writes_until});
+  return std::max(disk.appends_until, begin) - begin;
+}
+
 // The time that a slow disk or a stall adds to the append of one batch, which begins at `from`. The appends of all
 // threads share a slow disk. They have a queue of their own, because write_back() charges their bytes to the other one.
 Duration delay_of(const World& world, Host& host, TopicPartition tp, std::int64_t bytes, Instant from,
@@ -47,6 +53,7 @@ Duration delay_of(const World& world, Host& host, TopicPartition tp, std::int64_
   if (slowed && !world.scenario().rules.simplified.parallel_slow_appends) {
     const Instant begin = std::max(from, disk.appends_until);
     disk.appends_until = begin + disk.scaled(sound);
+    disk.work += only_appends(disk, begin);
     delay += begin - from;
   }
   if (const auto& stalls = world.scenario().cluster.disk.stalls) {
@@ -215,7 +222,9 @@ Duration append_delay(const World& world, Host& host, const Response& response, 
     at = now + Duration{static_cast<std::int64_t>(scaled / static_cast<Wide>(old_second.count()))};
   };
   const bool decides = std::none_of(host.disks.begin(), host.disks.end(), ends_later);
+  disk.work -= only_appends(disk, now);
   move(disk.appends_until);
+  disk.work += only_appends(disk, now);
   if (!decides) return;  // the threads wait for another slow disk
   for (Instant& free_at : host.io_threads.free_at) {
     const Instant planned = free_at;

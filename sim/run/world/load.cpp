@@ -35,7 +35,8 @@ Duration io_threads_busy(const Host& host, Instant now) {
 Duration disk_busy(const Host& host, Instant now) {
   Duration most{};
   for (const DiskQueue& disk : host.disks)
-    most = std::max(most, disk.work - remaining_work(std::max(disk.busy_until, disk.writes_until), now));
+    most = std::max(
+        most, disk.work - remaining_work(std::max({disk.busy_until, disk.writes_until, disk.appends_until}), now));
   return most;
 }
 
