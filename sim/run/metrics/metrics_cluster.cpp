@@ -6,6 +6,7 @@
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/history/replication_factor.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/compacted_logs.hpp"
 #include "sim/run/world/host.hpp"
@@ -240,9 +241,7 @@ Value truncations(const Asked& asked) { return per_partition(asked, truncations_
 
 // --- true or false of a partition, or how many ---------------------------------------------------------------------
 
-bool is_under_replicated(const Asked&, const PartitionRegistration& of, TopicPartition) {
-  return of.isr.size() < of.replicas.size();
-}
+bool lacks_replicas(const Asked&, const PartitionRegistration& of, TopicPartition) { return is_under_replicated(of); }
 bool is_offline(const Asked&, const PartitionRegistration& of, TopicPartition) { return !of.leader.known(); }
 bool is_under_min_isr(const Asked& asked, const PartitionRegistration& of, TopicPartition tp) {
   return static_cast<std::int32_t>(of.isr.size()) < asked.view.metadata().effective_min_isr(tp.topic);
@@ -428,9 +427,9 @@ constexpr Name kClusterNames[] = {
     {"truncations", "replica", Measure::state, each_partition(Dimension::list), domain::logs,
      "The list of offsets to which the replica has truncated its log, oldest truncation first.", truncations},
     {"under_replicated", "tp?", Measure::state, each_partition(Dimension::flag), kTruth,
-     "True if the ISR is smaller than the set of assigned replicas. Without an argument, it is the number of such "
-     "partitions, including those of internal topics.",
-     flag<is_under_replicated, &PartitionCounts::under_replicated>},
+     "True if the ISR is smaller than the replication factor, which omits the replicas that a reassignment adds. "
+     "Without an argument, it is the number of such partitions, including those of internal topics.",
+     flag<lacks_replicas, &PartitionCounts::under_replicated>},
     {"under_min_isr", "tp?", Measure::state, each_partition(Dimension::flag), kTruth,
      "True if the ISR is smaller than min.insync.replicas, capped at the replication factor. Without an argument, "
      "it is the number of such partitions, including those of internal topics.",

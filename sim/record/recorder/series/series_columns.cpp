@@ -21,8 +21,6 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxOffsetPartitions = 16;
-
 // Returns a function that evaluates the metric `name` of one table of metrics.
 auto metric_probe(std::span<const Name> table, std::string_view name, Subject subject) {
   const auto row = std::find_if(table.begin(), table.end(), [name](const Name& metric) { return metric.name == name; });
@@ -33,18 +31,17 @@ auto metric_probe(std::span<const Name> table, std::string_view name, Subject su
   };
 }
 
-// The partitions that the scenario gives the topic at time 0.
-void add_listed_partitions(const View& view, const TopicSpec& topic, std::vector<TopicPartition>& partitions) {
-  const int count = topic.assignment.empty() ? topic.partitions : static_cast<int>(topic.assignment.size());
-  for (int partition = 0; partition < count; ++partition) partitions.push_back({view.topic(topic.name), partition});
+bool is_real(const View& view, GroupId group) { return group.value() >= std::ssize(view.scenario().consumers); }
+
+std::string group_label(const View& view, GroupId group) {
+  return is_real(view, group) ? real_group_name(view, group) : view.names().group(group);
 }
 
 std::vector<TopicPartition> listed_partitions_of(const View& view, GroupId group) {
   std::vector<TopicPartition> partitions;
   if (const GroupSpec* spec = view.group_spec(view.names().group(group))) {
     for (const std::string& subscribed : spec->topics)
-      for (const TopicSpec& topic : view.scenario().topics)
-        if (topic.name == subscribed) add_listed_partitions(view, topic, partitions);
+      for (const TopicPartition tp : view.partitions(view.topic(subscribed))) partitions.push_back(tp);
     for (const AssignedPartition& own : spec->assign) partitions.push_back({view.topic(own.topic), own.partition});
   } else if (view.outside()->outlines.contains(group)) {
     for (const auto& [tp, first] : view.outside()->outlines.at(group).first_offsets) partitions.push_back(tp);
@@ -52,9 +49,8 @@ std::vector<TopicPartition> listed_partitions_of(const View& view, GroupId group
   return partitions;
 }
 
-// The replicas of a partition at time 0, and then those that a `reassign` entry adds.
-std::vector<BrokerId> replicas_at_any_time(const View& view, TopicPartition tp) {
-  std::vector<BrokerId> replicas = view.metadata().partition(tp)->replicas;
+// The first replicas of a partition, and then those that a `reassign` entry adds.
+std::vector<BrokerId> replicas_at_any_time(const View& view, TopicPartition tp, std::vector<BrokerId> replicas) {
   const auto names_partition = [&](const AssignedPartition& named) {
     return named.topic == view.names().topic(tp.topic) && (named.partition < 0 || named.partition == tp.partition);
   };
@@ -91,20 +87,25 @@ SeriesSample millionths(const Value& value) {
 
 SeriesColumn& SeriesRecorder::add(SeriesKind kind, std::string name, Probe probe, bool in_millionths) {
   table_.columns.push_back({kind, std::move(name), in_millionths});
-  if (probe) sampled_.push_back({&table_.columns.back(), std::move(probe)});
-  return table_.columns.back();
+  SeriesColumn& series = table_.columns.back();
+  if (!probe) return series;
+  series.samples.resize(table_.times(kind).size());  // a column that is added during the run has no earlier values
+  sampled_.push_back({&series, std::move(probe)});
+  return series;
+}
+
+void SeriesRecorder::add_partition_lag(const View& view, GroupId group, TopicPartition tp) {
+  add(SeriesKind::committed_lag, group_label(view, group) + " " + view.names().name(tp),
+      [group, tp](const View& now) { return lag_part(now, group, LagKind::committed, tp); });
 }
 
 void SeriesRecorder::add_lags(const View& view, LagMeter& meter) {
   for (const GroupId group : all_groups(view)) {
-    const bool is_real = group.value() >= std::ssize(view.scenario().consumers);
-    const std::string name = is_real ? real_group_name(view, group) : view.names().group(group);
+    const std::string name = group_label(view, group);
     const auto sum = [group](LagKind kind) { return [=](const View& now) { return lag_sum(now, group, kind); }; };
     LagMeter::Columns columns{&add(SeriesKind::committed_lag, name, sum(LagKind::committed))};
-    for (const TopicPartition tp : listed_partitions_of(view, group))
-      add(SeriesKind::committed_lag, name + " " + view.names().name(tp),
-          [group, tp](const View& now) { return lag_part(now, group, LagKind::committed, tp); });
-    if (!is_real) {
+    for (const TopicPartition tp : listed_partitions_of(view, group)) add_partition_lag(view, group, tp);
+    if (!is_real(view, group)) {
       columns.lag = &add(SeriesKind::lag, name, sum(LagKind::unprocessed));
       columns.repeats = &add(SeriesKind::repeats, name, [group](const View& now) { return repeats_sum(now, group); });
     }
@@ -158,8 +159,9 @@ void SeriesRecorder::add_latencies(const View& view) {
 }
 
 // All fields of a deleted partition are empty. A level is the last extreme of its column; see record_levels().
-void SeriesRecorder::add_availability(const View& view) {
-  for (const TopicSpec& topic : view.scenario().topics) add_listed_partitions(view, topic, partitions_);
+void SeriesRecorder::add_availability(const View& view, const std::vector<TopicPartition>& partitions) {
+  const std::size_t first = partitions_.size();
+  partitions_.insert(partitions_.end(), partitions.begin(), partitions.end());
   levels_.resize(partitions_.size());
   const auto add_field = [&](std::size_t i, const char* name, auto field) -> SeriesColumn& {
     const TopicPartition tp = partitions_[i];
@@ -168,14 +170,14 @@ void SeriesRecorder::add_availability(const View& view) {
       return partition == nullptr ? SeriesSample{} : SeriesSample{field(*partition)};
     });
   };
-  for (std::size_t i = 0; i < partitions_.size(); ++i) {
+  for (std::size_t i = first; i < partitions_.size(); ++i) {
     levels_[i].believed =
         &add_field(i, " state", [this, i](const auto&) { return levels_[i].believed->extremes.back().value; });
     add_field(i, " leader",
               [](const auto& of) { return of.leader.known() ? SeriesSample{of.leader.value()} : SeriesSample{}; });
     add_field(i, " isr", [](const auto& of) { return std::ssize(of.isr); });
   }
-  for (std::size_t i = 0; i < partitions_.size(); ++i)
+  for (std::size_t i = first; i < partitions_.size(); ++i)
     levels_[i].serving =
         &add_field(i, " serving", [this, i](const auto&) { return levels_[i].serving->extremes.back().value; });
 }
@@ -253,24 +255,19 @@ void SeriesRecorder::add_queues(const Scenario& scenario) {
   }
 }
 
-void SeriesRecorder::add_offsets(const View& view) {
-  std::size_t partitions = 0;
-  for (const TopicSpec& topic : view.scenario().topics)
-    for (const TopicPartition tp : view.partitions(view.topic(topic.name))) {
-      if (++partitions > kMaxOffsetPartitions) return;
-      Subject subject;
-      subject.by_partition = true;
-      subject.topic = topic.name;
-      subject.partition = tp.partition;
-      const std::string name = view.names().name(tp) + " ";
-      for (const char* metric : {"log_start", "last_stable_offset", "high_watermark", "log_end"})
-        add(SeriesKind::offsets, name + metric, metric_probe(cluster_names(), metric, subject));
-      for (const BrokerId replica : replicas_at_any_time(view, tp)) {
-        subject.broker = replica.value();
-        add(SeriesKind::offsets, name + "log_end on broker " + std::to_string(subject.broker),
-            metric_probe(cluster_names(), "log_end", subject));
-      }
-    }
+void SeriesRecorder::add_offsets(const View& view, TopicPartition tp, const PartitionRegistration& partition) {
+  Subject subject;
+  subject.by_partition = true;
+  subject.topic = view.names().topic(tp.topic);
+  subject.partition = tp.partition;
+  const std::string name = view.names().name(tp) + " ";
+  for (const char* metric : {"log_start", "last_stable_offset", "high_watermark", "log_end"})
+    add(SeriesKind::offsets, name + metric, metric_probe(cluster_names(), metric, subject));
+  for (const BrokerId replica : replicas_at_any_time(view, tp, partition.replicas)) {
+    subject.broker = replica.value();
+    add(SeriesKind::offsets, name + "log_end on broker " + std::to_string(subject.broker),
+        metric_probe(cluster_names(), "log_end", subject));
+  }
 }
 
 // A column is named "LABEL [UNIT]". Times are in seconds. The columns of final metrics are added with the verdict.

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
+#include "sim/run/history/replication_factor.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/view.hpp"
@@ -14,12 +16,13 @@
 namespace kafkasim::sim {
 namespace {
 
-// As the controller believes: 3 every replica is in sync, 2 some are not, 1 fewer than min.insync.replicas, 0 no
-// leader.
+constexpr std::size_t kMaxOffsetPartitions = 16;
+
+// As the controller believes: 3 fully replicated, 2 under-replicated, 1 below min.insync.replicas, 0 no leader.
 int believed_availability(const View& view, TopicPartition tp, const PartitionRegistration& partition) {
   if (!partition.leader.known()) return 0;
   if (std::ssize(partition.isr) < view.metadata().effective_min_isr(tp.topic)) return 1;
-  return partition.isr.size() < partition.replicas.size() ? 2 : 3;
+  return is_under_replicated(partition) ? 2 : 3;
 }
 
 // A scenario without a duration may end after milliseconds or after hours.
@@ -64,11 +67,15 @@ SeriesRecorder::SeriesRecorder(const World& world, const FileChoice& range, LagM
   add_lags(view, lag);
   add_rates(view);
   add_latencies(view);
-  add_availability(view);
+  std::vector<TopicPartition> partitions;
+  for (const TopicId topic : view.topics_of_interest())
+    for (const TopicPartition tp : view.partitions(topic)) partitions.push_back(tp);
+  add_availability(view, partitions);
   add_counts(view);
   add_queues(view.scenario());
   if (view.outside() != nullptr) add_real_counts(view);
-  add_offsets(view);
+  for (std::size_t i = 0; i < std::min(partitions.size(), kMaxOffsetPartitions); ++i)
+    add_offsets(view, partitions[i], *view.metadata().partition(partitions[i]));
   add_curves(view, nullptr);
 }
 
@@ -139,11 +146,21 @@ void SeriesRecorder::add_truncation(const View& view, HostIndex broker, const Lo
   for (const Offset end : {truncated.from, truncated.to}) table_.columns.back().add_extreme(view.now(), end.value());
 }
 
+// A topic that is created again keeps its columns.
+void SeriesRecorder::add_partition(const View& view, TopicPartition tp, const PartitionRegistration& partition) {
+  if (has_element(partitions_, tp)) return;
+  if (partitions_.size() < kMaxOffsetPartitions) add_offsets(view, tp, partition);
+  add_availability(view, {tp});
+  for (const GroupSpec& group : view.scenario().consumers)
+    if (has_element(group.topics, view.names().topic(tp.topic))) add_partition_lag(view, view.group(group.name), tp);
+}
+
 // The conditions are those of the metrics `elections`, `isr_shrinks` and `isr_expands`.
 void SeriesRecorder::add_change(const View& view, const PartitionChanged& changed) {
   const PartitionRegistration &before = changed.before, &after = changed.after;
   const std::string partition = view.names().name(changed.partition);
-  if (before.replicas.empty() || partition.starts_with("__")) return;
+  if (partition.starts_with("__")) return;
+  if (before.replicas.empty()) return add_partition(view, changed.partition, after);
   std::vector<BrokerId> members = after.isr;
   std::sort(members.begin(), members.end());
   std::string isr;

@@ -61,11 +61,13 @@ class SeriesRecorder : public EventObserver {
   void add_lags(const View& view, LagMeter& meter);
   void add_rates(const View& view);
   void add_latencies(const View& view);
-  void add_availability(const View& view);
+  void add_partition(const View& view, TopicPartition tp, const PartitionRegistration& partition);
+  void add_partition_lag(const View& view, GroupId group, TopicPartition tp);
+  void add_availability(const View& view, const std::vector<TopicPartition>& partitions);
   void add_counts(const View& view);
   void add_real_counts(const View& view);
   void add_queues(const Scenario& scenario);
-  void add_offsets(const View& view);
+  void add_offsets(const View& view, TopicPartition tp, const PartitionRegistration& partition);
   void add_curves(const View& view, const Verdict* verdict);
   void add_final_counts(const View& view, const Verdict& verdict);
 

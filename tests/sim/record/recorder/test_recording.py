@@ -114,3 +114,17 @@ def test_why_and_the_report_have_the_same_trail():
     journey = json.loads(kafkasim("why", "s.yaml", "p#0", "--json", "--seeds", "0"))["journey"]
     of_report = [stage["t"] for stage in stages if stage["kind"] not in ("partition", "lost")]
     assert [step["at_s"] for step in journey] == pytest.approx(of_report, abs=1e-5) and len(journey) >= 6
+
+
+def test_partitions_that_the_timeline_creates_have_series_from_then_on():
+    record(STEADY % ("20s", 1, "config: { metadata.max.age.ms: 1000, auto.offset.reset: earliest }",
+                     "{ at: 2s, add_partitions: t, to: 2, assignment: [[3]] }, { at: 3s, create_topic: u }, "
+                     "{ at: 4s, add_partitions: u, to: 2, assignment: [[9]], gets: INVALID_REPLICA_ASSIGNMENT }, "
+                     "{ at: 15s, crash: broker 3, for: 1s }"))
+    with open("out/series/availability.csv") as lines:
+        rows = {float(row["time_s"]): row for row in csv.DictReader(lines)}
+    assert [rows[time]["t-1 serving"] for time in (1, 10, 15.5)] == ["", "3", "0"]
+    assert [rows[time]["u-0 state"] for time in (2, 10)] == ["", "3"]
+    assert "u-1 state" not in rows[10]
+    assert column("committed_lag", "g t-1")[-1][1] == 0
+    assert dict(column("offsets", "t-1 log_end on broker 3"))[10] == 0
