@@ -38,6 +38,12 @@ void ZooKeeper::set_majority(std::vector<NodeId> majority, Turn& turn) {
   for (auto& [id, session] : sessions_) session.last_contact = turn.now;
 }
 
+std::optional<Duration> ZooKeeper::session_timeout(BrokerId broker) const {
+  for (const auto& [id, session] : sessions_)
+    if (session.broker == broker) return session.timeout;
+  return std::nullopt;
+}
+
 bool ZooKeeper::serves(NodeId server) const { return std::binary_search(majority_.begin(), majority_.end(), server); }
 
 void ZooKeeper::on_request(NodeId server, RequestToken from, const Request& request, Turn& turn) {

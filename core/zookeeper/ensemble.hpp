@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "core/base/id_map.hpp"
@@ -35,6 +36,8 @@ class ZooKeeper {
 
   const MetadataImage& image() const { return znodes_.image(); }
   WatchedNodes watched() const { return znodes_.watched(); }
+  /// The timeout of the broker's oldest session, which can belong to an earlier process. Empty without a session.
+  std::optional<Duration> session_timeout(BrokerId broker) const;
 
   friend bool operator==(const ZooKeeper&, const ZooKeeper&) = default;
   FIELDS(znodes_, sessions_, pings_, majority_, servers_, updated_, next_tick_, next_session_)

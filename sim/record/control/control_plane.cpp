@@ -3,9 +3,12 @@
 #include <algorithm>
 
 #include "core/zookeeper/channels.hpp"
+#include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/host/settings.hpp"
 #include "sim/run/world/host.hpp"
+#include "sim/run/world/world.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -45,13 +48,6 @@ const Host& ControlPlane::controller() const {
 
 const Host* ControlPlane::active() const {
   return view_.active_controller().known() && (!zookeeper_ || is_registered(controller())) ? &controller() : nullptr;
-}
-
-Duration ControlPlane::session_timeout(const Host& broker) const {
-  const ClusterSpec& cluster = view_.scenario().cluster;
-  const auto own = cluster.broker_configs.find(broker.node.value());
-  const BrokerConfig& config = own == cluster.broker_configs.end() ? cluster.config : own->second;
-  return core::negotiated_timeout(config.zookeeper_session_timeout);
 }
 
 bool ControlPlane::linked(const Host& first, const Host& second) const {
@@ -123,8 +119,7 @@ std::optional<ControlBlock> ControlPlane::zookeeper_block() const {
   if (!is_registered(host) || (!healthy && executes(host) && has_session(host)))
     return ControlBlock{{.kind = WaitKind::controller_loading, .host = host.index}, {host.index}};
   if (healthy) return ControlBlock{{.kind = WaitKind::no_session, .host = host.index}, missing_for(host)};
-  return ControlBlock{
-      {.kind = WaitKind::controller_session, .host = host.index, .limit = session_timeout(host).count()}, {host.index}};
+  return ControlBlock{{.kind = WaitKind::controller_session, .host = host.index}, {host.index}};
 }
 
 bool ControlPlane::reaches_zookeeper(const Host& host) const { return missing_for(host).size() < servers_.size(); }
@@ -153,6 +148,18 @@ std::optional<std::int32_t> ControlPlane::claimed_epoch(const Host& host) {
   const core::Controller* voter = host.controller();
   return voter != nullptr && voter->role() == QuorumRole::leader ? std::optional{voter->election().epoch}
                                                                  : std::nullopt;
+}
+
+Duration zookeeper_session_timeout(const World& world, const Host& broker) {
+  const std::optional<Duration> timeout = world.zookeeper->session_timeout(broker.node);
+  return timeout ? *timeout : core::negotiated_timeout(broker_settings(world, broker).zookeeper_session_timeout);
+}
+
+std::optional<ControlBlock> control_block(const World& world) {
+  std::optional<ControlBlock> block = ControlPlane{View{world}}.block();
+  if (block && block->wait.kind == WaitKind::controller_session)
+    block->wait.limit = zookeeper_session_timeout(world, world.hosts[block->wait.host]).count();
+  return block;
 }
 
 }  // namespace kafkasim::sim

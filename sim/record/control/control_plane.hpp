@@ -34,8 +34,6 @@ class ControlPlane {
   const Host& controller() const;
   /// Null between two terms. In ZooKeeper mode, it is also null once the controller's session has ended.
   const Host* active() const;
-  /// In ZooKeeper mode: the timeout of the broker's session, by the settings that it had at time 0.
-  Duration session_timeout(const Host& broker) const;
 
   /// Empty if the active controller can commit changes.
   std::optional<ControlBlock> block() const;
@@ -67,5 +65,11 @@ class ControlPlane {
   bool single_, zookeeper_;
   std::vector<const Host*> servers_;
 };
+
+/// In ZooKeeper mode: the timeout of the broker's session, or else the one that its next session gets.
+Duration zookeeper_session_timeout(const World& world, const Host& broker);
+
+/// ControlPlane::block(), with the timeout of a ZooKeeper session that still has the role of the controller.
+std::optional<ControlBlock> control_block(const World& world);
 
 }  // namespace kafkasim::sim

@@ -55,7 +55,7 @@ void ControlRecorder::inspect(const World& world) {
     fact.stale_until = now_;
     return ControlPlane::claimed_epoch(world.hosts[fact.host]) != fact.epoch;
   });
-  std::optional<ControlBlock> block = ControlPlane{View{world}}.block();
+  std::optional<ControlBlock> block = control_block(world);
   const bool was_blocked = std::exchange(blocked_, block.has_value());
   if (!block) {
     if (was_blocked) facts_.outages.back().end = now_;

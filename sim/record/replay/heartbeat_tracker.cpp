@@ -12,13 +12,11 @@ namespace kafkasim::sim::page {
 
 HeartbeatTracker::HeartbeatTracker(const World& world) : hosts_(world.hosts.size()) {
   const BrokerConfig& broker = world.scenario().cluster.config;
-  const ControlPlane plane{View{world}};
   for (const Host& host : world.hosts)
     if (host.role == Role::broker) {
       HostRecord& record = hosts_[host.index];
-      record.session_timeout = plane.zookeeper() ? plane.session_timeout(host) : broker.broker_session_timeout;
-      const Duration interval = plane.zookeeper() ? record.session_timeout / 3 : broker.broker_heartbeat_interval;
-      record.max_interval = interval * 5 / 4;
+      record.session_timeout = broker.broker_session_timeout;
+      record.max_interval = broker.broker_heartbeat_interval * 5 / 4;
       record.is_broker = true;
       if (host.in_cluster) record.last_heartbeat = kStart;
     }
@@ -71,7 +69,13 @@ Duration HeartbeatTracker::silence(HostIndex host, Instant session_start, Instan
 }
 
 void HeartbeatTracker::update(const World& world) {
-  for (const Host& host : world.hosts) follow_protocol(world, host);
+  for (const Host& host : world.hosts) {
+    follow_protocol(world, host);
+    if (!world.zookeeper || host.role != Role::broker) continue;
+    HostRecord& record = hosts_[host.index];
+    record.session_timeout = zookeeper_session_timeout(world, host);
+    record.max_interval = record.session_timeout / 3 * 5 / 4;
+  }
 }
 
 void HeartbeatTracker::write(JsonWriter& json, const World& world, Instant end) const {

@@ -201,13 +201,11 @@ ListedCause offline_partition(Chain chain) {
 // --- Brokers and controllers
 
 // The time at which a controller began the session of a broker again, after the broker had failed. kNever without one.
-Instant session_restart(Chain chain, Instant failure, Instant removal) {
+Instant session_restart(Chain chain, Duration session, Instant failure, Instant removal) {
   const ControlFacts& control = chain.analyzer.index.control();
   Instant restart = control.zookeeper ? control.zookeeper_recovered : kStart;
   for (const ControlOutage& outage : control.outages)
     if (!control.zookeeper && outage.end.at <= chain.at) restart = outage.end.at;
-  const BrokerConfig& config = chain.analyzer.index.view.scenario().cluster.config;
-  const Duration session = control.zookeeper ? config.zookeeper_session_timeout : config.broker_session_timeout;
   const bool has_whole_session = removal - restart >= session - 100ms;
   return restart > failure && restart <= chain.at && has_whole_session ? restart : kNever;
 }
@@ -244,7 +242,7 @@ ListedCause failed_leader(Chain chain) {
                                                : chain.decision(wait->host, {Decision::broker_session_expired},
                                                                 removal->stamp.at - 1s, removal->stamp.at);
   if (const Instant restart = removal != nullptr && (expiry || ends_process(fault.kind))
-                                  ? session_restart(chain, fault.begin.at, removal->stamp.at)
+                                  ? session_restart(chain, Duration{wait->limit}, fault.begin.at, removal->stamp.at)
                                   : kNever;
       restart != kNever)
     return worded(Cause::broker_session_restarted,

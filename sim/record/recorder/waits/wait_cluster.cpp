@@ -72,7 +72,7 @@ ImpairmentId WaitReader::session_cut(const Host& broker) const {
 }
 
 Duration WaitReader::session_timeout(const Host& broker) const {
-  return control_->zookeeper ? plane_->session_timeout(broker)
+  return control_->zookeeper ? zookeeper_session_timeout(*world_, broker)
                              : broker_settings(*world_, host_at(controller_)).broker_session_timeout;
 }
 

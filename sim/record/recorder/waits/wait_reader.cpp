@@ -60,7 +60,7 @@ const std::vector<WaitReader::Root>& WaitReader::read(const World& world, Instan
   world_ = &world;
   metadata_ = &View{world}.metadata();
   controller_ = plane_.emplace(View{world}).controller().index;
-  if (!control_->single) block_ = plane_->block();
+  if (!control_->single) block_ = control_block(*world_);
   previous_ = std::exchange(now_, now);
   work_ = 1 + std::ssize(world.producers) / 4 + std::ssize(world.consumers) / 2;
   roots_.clear();

@@ -14,9 +14,17 @@
 #include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
+
+Duration zookeeper_timeout_of(const ClusterSpec& cluster, const Host& broker) {
+  const auto own = cluster.broker_configs.find(broker.node.value());
+  BrokerConfig config = own == cluster.broker_configs.end() ? cluster.config : own->second;
+  for (const auto& [name, text] : broker.differing) apply_setting(config, name, text);
+  return config.zookeeper_session_timeout;
+}
 
 MessageArgument hosts_argument(const View& view, std::span<const HostIndex> hosts) {
   std::vector<std::string> names;
@@ -180,7 +188,7 @@ class EntryJudge {
     for (const HostIndex index : state_.hosts) {
       const Host& host = view_.host(index);
       if (host.role == Role::broker)
-        shortest = std::min(shortest, cluster.zookeeper > 0 ? cluster.config.zookeeper_session_timeout
+        shortest = std::min(shortest, cluster.zookeeper > 0 ? zookeeper_timeout_of(cluster, host)
                                                             : cluster.config.broker_session_timeout);
       const ConsumerDriver* member = view_.consumer_driver(index);
       if (member == nullptr || member->member.share) continue;
