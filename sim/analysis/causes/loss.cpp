@@ -3,12 +3,16 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/log/log.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/older_replication.hpp"
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/run/check/failover.hpp"
+#include "sim/run/check/final_logs.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/log_records.hpp"
+#include "sim/scenario/model/machine_verbs.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -26,6 +30,7 @@ struct LostBatch {
   LeaderEpoch epoch{};                               // of its append
   Stamp appended{};                                  // unknown if the batch has no trail
   bool diverged = false;                             // a follower had another record at that offset
+  std::vector<std::size_t> damages{};                // the impairments that have made its copies unreadable
 
   // With acks=0, a request can wait in the socket of a broker until that broker is no longer the leader.
   bool is_appended_late() const {
@@ -35,7 +40,8 @@ struct LostBatch {
   auto key() const {
     const bool arrived = undelivered == nullptr;
     const ImpairmentId fault = arrived ? ImpairmentId{} : undelivered->impairment;
-    return std::tuple{ack, arrived, fault, successor, copies, diverged, mistaken != nullptr, is_appended_late()};
+    const bool is_mistaken = mistaken != nullptr;
+    return std::tuple{ack, arrived, fault, successor, copies, diverged, damages, is_mistaken, is_appended_late()};
   }
 };
 
@@ -54,6 +60,23 @@ const LeaderTerm* elected_term(const PartitionFacts& partition, const LeaderTerm
   const bool decides =
       next->broker == restarted->broker ? next->log_end == restarted->log_end : never_had(partition, *next, offset);
   return decides ? next : restarted;
+}
+
+// Empty unless the final log has the batch, and no replica can read it.
+std::vector<std::size_t> damages_of(const Analyzer& analyzer, TopicPartition tp, PayloadId id, Offset last) {
+  const View& view = analyzer.index.view;
+  const core::Log* log = last.known() ? authoritative_log(view, tp) : nullptr;
+  if (log == nullptr || !has_no_readable_copy(view, tp, *log, last) || log->batch_at(last)->payload != id) return {};
+  std::vector<std::size_t> damages;
+  for (std::size_t i = 0; i < analyzer.facts.impairments.size(); ++i) {
+    const Impairment& fault = analyzer.facts.impairments[i];
+    if (fault.kind != ImpairmentKind::log_damaged || fault.partition != tp) continue;
+    const core::Log* replica = view.log(tp, analyzer.index.host_fact(fault.host).broker);
+    const std::optional<std::int64_t>& flip = view.scenario().timeline[*fault.entry].get<verbs::Damage>().flip;
+    const bool hits_batch = !flip || (log->batch_at(last)->base_offset <= Offset{*flip} && Offset{*flip} <= last);
+    if (hits_batch && replica != nullptr && replica->is_unreadable(last)) damages.push_back(i);
+  }
+  return damages;
 }
 
 LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId id, const Payload& payload) {
@@ -85,6 +108,7 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
   }
   const Offset last = offset.known() ? offset + (payload.records - 1) : offset;
   batch.last = last;
+  batch.damages = damages_of(analyzer, payload.partition, id, last);
   batch.epoch = epoch;
   batch.diverged = std::any_of(partition.divergences.begin(), partition.divergences.end(),
                                [&](const DivergenceFact& fact) { return fact.first <= last && last < fact.end; });
@@ -141,6 +165,8 @@ class LossAnalysis {
                                         [](const LogLoss* copy) { return copy->impairment.has_value(); });
     if (batch_.undelivered != nullptr)
       explain_never_appended();
+    else if (!batch_.damages.empty())
+      return explain_unreadable_copies();
     else if (explain_by_older_rule())
       return explanation_;
     else if (leader_loss != batch_.copies.end())
@@ -271,6 +297,14 @@ class LossAnalysis {
     analyzer_.cite_decision(explanation_, attempt.rejection);
     analyzer_.cite(explanation_, attempt.impairment);
     cite_broker(StepKind::outcome, "loss.implicit-acknowledgement", ack_.first);
+    return explanation_;
+  }
+
+  Explanation explain_unreadable_copies() {
+    explanation_.cause = Cause::log_damaged;
+    cite_faults();
+    for (const std::size_t damage : batch_.damages) analyzer_.cite(explanation_, damage);
+    if (analyzer_.index.view.metadata().partition(tp_)->replicas.size() == 1) cite_only_replica();
     return explanation_;
   }
 
@@ -532,6 +566,8 @@ Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload
     finding.stamp = batch.copies.back()->stamp;
   else if (batch.successor != nullptr && batch.successor->stamp.at > payload.done)
     finding.stamp = batch.successor->stamp;
+  if (!batch.damages.empty())
+    finding.stamp = std::max(finding.stamp, analyzer.facts.impairments[batch.damages.back()].begin);
   return finding;
 }
 

@@ -59,6 +59,18 @@ bool includes_copy(const FinalLog& in, PayloadId id, const Payload& payload, con
 
 }  // namespace
 
+bool has_no_readable_copy(const View& view, TopicPartition tp, const core::Log& log, Offset offset) {
+  if (!log.may_be_damaged() || offset < log.first_held() || !log.is_unreadable(offset)) return false;
+  const Batch* damaged = log.batch_at(offset);
+  const std::vector<BrokerId>& replicas = view.metadata().partition(tp)->replicas;
+  return damaged != nullptr && std::none_of(replicas.begin(), replicas.end(), [&](BrokerId id) {
+           const core::Log* other = view.log(tp, id);
+           if (other == nullptr || offset < other->first_held() || other->is_unreadable(offset)) return false;
+           const Batch* copy = other->covers(offset) ? other->batch_at(offset) : nullptr;
+           return copy != nullptr && copy->payload == damaged->payload;
+         });
+}
+
 const std::vector<FinalLog>& FinalLogs::of(TopicPartition tp) {
   const auto [entry, is_new] = logs_.try_emplace(tp);
   std::vector<FinalLog>& logs = entry->second;
@@ -84,6 +96,10 @@ SmallVector<FinalCopy, 1> FinalLogs::copies(const ProducerHistory& producer, Pay
     const auto log = std::partition_point(logs.begin(), logs.end(),
                                           [&](const FinalLog& earlier) { return earlier.outline.last < copy.number; });
     if (log == logs.end() || !log->outline.covers(copy) || !includes_copy(*log, id, payload, copy)) return;
+    const Offset last{copy.offset + payload.records - 1};
+    if (log->log != nullptr && log->log->may_be_damaged() &&
+        has_no_readable_copy(view_, payload.partition, *log->log, last))
+      return;
     for (FinalCopy& earlier : found)
       if (earlier.log == &*log && earlier.copy.offset == copy.offset) {  // a retry can get the same offsets again
         if (log->outline.includes(copy)) earlier.copy = copy;

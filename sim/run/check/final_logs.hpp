@@ -42,6 +42,9 @@ class FinalLogs {
   std::map<TopicPartition, std::vector<FinalLog>> logs_;
 };
 
+/// Whether `damage` has left no replica from which the batch at this offset of `log` can be read. Such a batch is lost.
+bool has_no_readable_copy(const View& view, TopicPartition tp, const core::Log& log, Offset offset);
+
 struct WrittenBatch {
   HostIndex producer = 0;
   const Payload* payload = nullptr;

@@ -113,6 +113,7 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
       const Batch& batch = log->batches()[at];
       // A follower that became leader may still have files below its log start.
       if (batch.base_offset < retired.end() || batch.next_offset() <= log->log_start()) continue;
+      if (log->may_be_damaged() && has_no_readable_copy(view, tp, *log, batch.last_offset())) continue;
       const Payload* payload = history.payload(batch.payload);
       if (payload == nullptr) continue;
       if (batch.base_offset < log->log_start())

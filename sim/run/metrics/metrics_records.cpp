@@ -228,8 +228,9 @@ constexpr Name kRecordsNames[] = {
      "application sent them again. A record counts once for each failure.",
      checked_records<&RecordVerdict::failed_in_log>, record_dates<&RecordVerdict::failed_in_log>},
     {"lost", kWhose, Measure::final, Dimension::count, domain::producers,
-     "The number of acknowledged records that are missing from the log at the end of the run. Records removed by "
-     "retention or compaction do not count, unless only a replica that had diverged from the leader removed them.",
+     "The number of acknowledged records that are missing from the log at the end of the run, or unreadable on all "
+     "replicas. Records removed by retention or compaction do not count, unless only a replica that had diverged "
+     "from the leader removed them.",
      checked_records<&RecordVerdict::lost>, record_dates<&RecordVerdict::lost>},
     {"lost_unacked", kWhose, Measure::final, Dimension::count, domain::producers,
      "The number of records that were sent, were never acknowledged, and are missing from the log at the end of the "

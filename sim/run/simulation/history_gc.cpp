@@ -112,6 +112,8 @@ class Retirement {
       if (!world.plan->no_broker_faults)
         stored_ =
             std::min({stored_, host.disk.durable_end(tp).offset, host.broker()->disk().replicas.at(tp).high_watermark});
+      if (log.may_be_damaged())  // the final check decides whether an unreadable batch is lost
+        stored_ = std::min(stored_, log.readable_end(std::max(log.log_start(), log.first_held())));
       start_ = std::min(start_, log.log_start());
       logs_.push_back(&log);
     }

@@ -22,4 +22,4 @@ timeline:
 expect:
   - delivered(r) == 9
   - log_end(t-0) == 23
-  - lost(w) == 2
+  - lost(w) == 3                                   # offset 5 is unreadable, and 23 and 24 are truncated
