@@ -41,10 +41,6 @@ bool decides_by_partition(Decision decision) {
          decision == Decision::reassignment_cancelled;
 }
 
-bool is_reassigning(const PartitionRegistration& partition) {
-  return !partition.adding.empty() || !partition.removing.empty();
-}
-
 }  // namespace
 
 Controller::Controller(NodeId id, const BrokerConfig& config, CataloguePtr catalogue, bool elr_enabled,
@@ -223,8 +219,8 @@ void Controller::note_commit(const MetadataRecord& record, Clean clean, const De
   } else if (const auto* partition = get_if<PartitionRecord>(&record)) {
     const PartitionRegistration* before = image().partition(partition->partition);
     const bool moved =
-        decided.decision == Decision::reassignment_started || (before != nullptr && is_reassigning(*before));
-    if (moved && !is_reassigning(partition->registration) && decided.decision != Decision::reassignment_cancelled)
+        decided.decision == Decision::reassignment_started || (before != nullptr && before->is_reassigning());
+    if (moved && !partition->registration.is_reassigning() && decided.decision != Decision::reassignment_cancelled)
       turn.out.note(Decided{Decision::reassignment_completed, partition->partition});
     PartitionRegistration none;
     none.leader_epoch = LeaderEpoch{};  // a partition that is new has had no epoch

@@ -28,6 +28,7 @@ struct PartitionRegistration {
   std::vector<BrokerId> adding{};    // of `replicas`: a reassignment brings them (R2.49)
   std::vector<BrokerId> removing{};  // ... and takes these away once the others are in sync
 
+  bool is_reassigning() const { return !adding.empty() || !removing.empty(); }
   friend bool operator==(const PartitionRegistration&, const PartitionRegistration&) = default;
   FIELDS(replicas, isr, elr, last_known_elr, leader, leader_epoch, partition_epoch, recovering, adding, removing)
 };

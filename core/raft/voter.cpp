@@ -14,16 +14,6 @@ constexpr Duration kGracefulShutdownTimeout = 5s;  // KafkaRaftClientDriver
 /// With a timeout or a backoff of 0, a voter would repeat a step forever at one instant.
 Duration at_least_1ms(Duration value) { return std::max<Duration>(value, 1ms); }
 
-/// The values of KafkaRaftManager.
-ClientConfig voter_network_config(const BrokerConfig& broker) {
-  ClientConfig config;
-  config.request_timeout = broker.quorum_request_timeout;
-  config.reconnect_backoff = 50ms;
-  config.reconnect_backoff_max = 500ms;
-  config.connections_max_idle = 600s;
-  return config;
-}
-
 LeaderAndEpoch leader_in(const Response& response) {
   if (const auto* vote = get_if<VoteResponse>(&response)) return vote->current_leader;
   if (const auto* begin = get_if<BeginQuorumEpochResponse>(&response)) return begin->current_leader;
@@ -32,6 +22,15 @@ LeaderAndEpoch leader_in(const Response& response) {
 }
 
 }  // namespace
+
+ClientConfig raft_network_config(const BrokerConfig& broker) {
+  ClientConfig config;
+  config.request_timeout = broker.quorum_request_timeout;
+  config.reconnect_backoff = 50ms;
+  config.reconnect_backoff_max = 500ms;
+  config.connections_max_idle = 600s;  // connections.max.idle.ms of a broker
+  return config;
+}
 
 Voter::Voter(NodeId id, const std::vector<NodeId>& voters, const BrokerConfig& config, Duration flush_time)
     : id_{id},
@@ -44,7 +43,7 @@ Voter::Voter(NodeId id, const std::vector<NodeId>& voters, const BrokerConfig& c
                 config.controller_append_linger,
                 flush_time},
       rules_{config.rules},
-      client_{kVoterChannels, voter_network_config(config), 1, NetworkClient::Greeting::none} {
+      client_{kVoterChannels, raft_network_config(config), 1, NetworkClient::Greeting::none} {
   for (const NodeId voter : voters)
     if (voter != id) peers_.push_back({voter});
   INVARIANT(!peers_.empty() && peers_.size() + 1 == voters.size(), "a voter is one of several");

@@ -20,6 +20,9 @@ namespace kafkasim::core {
 inline constexpr TimerKey kVoterTimer{TimerKind::quorum};
 inline constexpr ChannelId kVoterChannels = 150'000;
 
+/// The network client of KafkaRaftManager.
+ClientConfig raft_network_config(const BrokerConfig& broker);
+
 /// Elects a leader, replicates its entries and finds the high watermark (R3.1-R3.7). It does not interpret the entries.
 /// Its owner reads the committed ones after each call.
 ///

@@ -95,7 +95,7 @@ void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage
   };
   IdMap<BrokerId, Count> counts;
   for (const auto& [tp, partition] : image.partitions) {
-    if (release < Release{3, 4} && is_being_reassigned(partition)) return;  // KAFKA-10149
+    if (release < Release{3, 4} && partition.is_reassigning()) return;  // KAFKA-10149
     Count& count = counts[partition.replicas.front()];
     ++count.preferred;
     if (partition.leader != partition.replicas.front()) ++count.not_led;
@@ -111,11 +111,11 @@ void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage
 
 void add_reassignment_completions(const MetadataImage& image, const ElectionRules& rules, Write& write) {
   for (const auto& [tp, partition] : image.partitions) {
-    if (!is_being_reassigned(partition)) continue;
+    if (!partition.is_reassigning()) continue;
     const std::vector<BrokerId> acceptable = acceptable_leaders(image, tp);
     const ElectionQuestion question{acceptable, 1, ElectionType::any, {}, rules};
     auto decision = decide_partition(partition, PartitionTargets::unchanged(partition), question);
-    if (decision && !is_being_reassigned(decision->after))
+    if (decision && !decision->after.is_reassigning())
       write.push_back({PartitionRecord{tp, std::move(decision->after)}});
   }
 }

@@ -11,10 +11,6 @@ namespace kafkasim::core {
 /// For the decisions that this mode shares with KRaft.
 ElectionRules zookeeper_election_rules(const Rules& rules);
 
-inline bool is_being_reassigned(const PartitionRegistration& partition) {
-  return !partition.adding.empty() || !partition.removing.empty();
-}
-
 // In `image`, a broker that the controller considers dead is `fenced`.
 
 /// ZK-6. The replicas of `broker` that are dead or in an offline log directory lose their leadership and leave the ISR.

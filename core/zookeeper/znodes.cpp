@@ -172,8 +172,8 @@ void Znodes::write_partition(const PartitionRecord& record, const Operation& req
   PartitionRegistration before;
   before.leader_epoch = LeaderEpoch{};  // of a new partition
   if (const PartitionRegistration* stored = image_.partition(tp)) before = *stored;
-  const bool was_moving = request.decision == Decision::reassignment_started || is_being_reassigned(before);
-  if (was_moving && !is_being_reassigned(record.registration) && request.decision != Decision::reassignment_cancelled)
+  const bool was_moving = request.decision == Decision::reassignment_started || before.is_reassigning();
+  if (was_moving && !record.registration.is_reassigning() && request.decision != Decision::reassignment_cancelled)
     turn.out.note(Decided{Decision::reassignment_completed, tp});
   const bool unclean = std::binary_search(request.unclean.begin(), request.unclean.end(), tp);
   turn.out.note(PartitionChanged{tp, std::move(before), record.registration, unclean});

@@ -4,22 +4,13 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/raft/voter.hpp"
 
 namespace kafkasim::core {
 
 namespace {
 
 constexpr TimerKey kObserverTimer{TimerKind::controller_channel, static_cast<std::int32_t>(ControllerLink::metadata)};
-
-// The network client of KafkaRaftManager.
-ClientConfig raft_network_config(const BrokerConfig& broker) {
-  ClientConfig config;
-  config.request_timeout = broker.quorum_request_timeout;
-  config.reconnect_backoff = 50ms;
-  config.reconnect_backoff_max = 500ms;
-  config.connections_max_idle = 600s;  // connections.max.idle.ms of a broker
-  return config;
-}
 
 }  // namespace
 

@@ -21,19 +21,15 @@ struct Move {
   bool completed = false;
 };
 
-bool is_moving(const PartitionRegistration& partition) {
-  return !partition.adding.empty() || !partition.removing.empty();
-}
-
 // A move that is cancelled, or whose topic is deleted, ends without being completed.
 std::vector<Move> moves_of(const Facts& facts, TopicPartition tp, const PartitionFacts& partition) {
   std::vector<Move> moves;
   for (const PartitionFact& fact : partition.changes) {
     const PartitionChanged& change = fact.change;
-    if (is_moving(change.after) && !is_moving(change.before)) moves.push_back({tp, fact.stamp, kNever, {}});
+    if (change.after.is_reassigning() && !change.before.is_reassigning()) moves.push_back({tp, fact.stamp, kNever, {}});
     if (moves.empty()) continue;
-    if (is_moving(change.after)) moves.back().adding = change.after.adding;
-    if (is_moving(change.after) || !is_moving(change.before)) continue;
+    if (change.after.is_reassigning()) moves.back().adding = change.after.adding;
+    if (change.after.is_reassigning() || !change.before.is_reassigning()) continue;
     moves.back().end = fact.stamp.at;
     moves.back().completed = std::any_of(fact.decisions.begin(), fact.decisions.end(), [&](std::size_t id) {
       return facts.decisions[id].decided.decision == Decision::reassignment_completed;

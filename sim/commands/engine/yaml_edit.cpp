@@ -215,16 +215,6 @@ FlowEnd find_flow_end(const std::string& text, std::size_t open) {
   throw OutputError{"cannot change the text, because a bracket is not closed"};
 }
 
-bool has_same_values(const Node& a, const Node& b) {
-  const auto is_in_b = [&](const Field& field) {
-    const Node* other = b.find(field.key);
-    return other != nullptr && has_same_values(field.value, *other);
-  };
-  return a.kind == b.kind && a.text == b.text && a.fields.size() == b.fields.size() &&
-         std::all_of(a.fields.begin(), a.fields.end(), is_in_b) &&
-         std::equal(a.items.begin(), a.items.end(), b.items.begin(), b.items.end(), has_same_values);
-}
-
 std::string with_values(std::string text, const Node& after, RemovedLines removed) {
   Diagnostics diagnostics;
   const Node before = parse_yaml("", text, diagnostics);

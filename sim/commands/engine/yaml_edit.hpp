@@ -20,9 +20,6 @@ struct FlowEnd {
 /// values start. Throws OutputError if the bracket is not closed.
 FlowEnd find_flow_end(const std::string& text, std::size_t open);
 
-/// The order of a map's keys and the quotation marks do not count.
-bool has_same_values(const Node& a, const Node& b);
-
 /// What becomes of the lines of a removed value. A line that has a comment always stays as a comment.
 enum class RemovedLines : std::uint8_t { erased, commented };
 

@@ -98,13 +98,6 @@ std::string scenario_text(const Node& root) {
   return text;
 }
 
-Node scalar_node(std::string text) {
-  Node node;
-  node.kind = Node::Kind::text;
-  node.text = std::move(text);
-  return node;
-}
-
 Node seconds_node(Duration time) {
   std::string text = seconds_text(time);
   text.erase(text.find_last_not_of('0') + 1);
@@ -124,10 +117,6 @@ void set_field(Node& map, std::string_view key, Node value) {
     *known = std::move(value);
   else
     map.fields.push_back({std::string{key}, {}, std::move(value)});
-}
-
-void erase_field(Node& map, std::string_view key) {
-  std::erase_if(map.fields, [&](const Field& field) { return field.key == key; });
 }
 
 std::string sample_file(const Node& node) {

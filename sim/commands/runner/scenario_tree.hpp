@@ -21,7 +21,6 @@ Node tree_of_run(const Scenario& scenario, const std::string& text, const std::v
 /// The tree as a file, with one line for each topic, client and timeline entry.
 std::string scenario_text(const Node& root);
 
-Node scalar_node(std::string text);
 /// Seconds without trailing zeros, such as "5s" or "5.59702394s".
 Node seconds_node(Duration time);
 /// Returns nothing if the node is null, a range, or no duration.
@@ -29,7 +28,6 @@ std::optional<Duration> fixed_time(const Node* node);
 
 /// Replaces the value of the key, or appends the key.
 void set_field(Node& map, std::string_view key, Node value);
-void erase_field(Node& map, std::string_view key);
 
 /// The FILE of a value `empirical(FILE)`. It is empty for other values.
 std::string sample_file(const Node& node);

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "sim/commands/search/words.hpp"
+#include "sim/common/util/strings.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -38,7 +38,4 @@ std::string word_stem(std::string word);
 /// The words of a text, or their stems, without separators.
 std::string joined_words(std::string_view text, bool stemmed);
 
-/// The number of insertions, deletions, replacements and swaps of adjacent letters that turn `a` into `b`.
-std::size_t typo_distance(std::string_view a, std::string_view b);
-
 }  // namespace kafkasim::sim

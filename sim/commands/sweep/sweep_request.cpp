@@ -95,10 +95,7 @@ class RequestReader {
     const Read<std::string> texts =
         boundary_values(option.substr(std::min(option.size(), path.size() + 1)), request_.precision);
     if (!texts.ok()) return diagnostics_.error(place, texts.problem);
-    Node values;
-    values.kind = Node::Kind::text;
-    values.text = texts.value;
-    add_axis(path, values, place);
+    add_axis(path, scalar_node(texts.value), place);
     if (!sweep_.axes.back().is_numeric())
       diagnostics_.error(place, "the values of this path are not amounts; use --vary");
     sweep_.boundary = request_.expectation;

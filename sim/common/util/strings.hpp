@@ -2,6 +2,7 @@
 // that includes it. Only ASCII letters have a case.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,5 +27,8 @@ bool has_word(std::string_view list, std::string_view word);
 std::string lower_case(std::string_view text);
 std::string upper_case(std::string_view text);
 std::string with_all_replaced(std::string_view text, std::string_view part, std::string_view replacement);
+
+/// The number of insertions, deletions, replacements and swaps of adjacent letters that turn `a` into `b`.
+std::size_t typo_distance(std::string_view a, std::string_view b);
 
 }  // namespace kafkasim::sim

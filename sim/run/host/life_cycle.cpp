@@ -23,13 +23,6 @@ void invalidate_lag_of(World& world, const Host& host) {
   world.lag_cache.has_run(host.index, true);
 }
 
-Duration draw_in_range(World& world, const Host& host, const DurationRange& range, Choice what) {
-  const std::int64_t span = nanoseconds(range.high - range.low);
-  if (span == 0) return range.low;
-  Choices& choices = world.rng.choices(host.rng_stream);
-  return range.low + Duration{static_cast<std::int64_t>(choices.below(what, static_cast<std::uint64_t>(span) + 1))};
-}
-
 // A thawed broker fires all its timers and catches up as a follower, so it serves producers slowly for a while. It can
 // therefore stop leading before it has taken a producer's backlog. docs/contributing/evidence.md has the recordings.
 void begin_overdue_work(World& world, Host& host) {
@@ -126,6 +119,13 @@ void close_sockets(World& world, Host& host, Envelope::Kind kind) {
 }
 
 }  // namespace
+
+Duration draw_in_range(World& world, const Host& host, const DurationRange& range, Choice what) {
+  const std::int64_t span = nanoseconds(range.high - range.low);
+  if (span == 0) return range.low;
+  Choices& choices = world.rng.choices(host.rng_stream);
+  return range.low + Duration{static_cast<std::int64_t>(choices.below(what, static_cast<std::uint64_t>(span) + 1))};
+}
 
 void restore_power(World& world, Host& host) {
   host.powered = true;

@@ -6,6 +6,9 @@
 
 namespace kafkasim::sim {
 
+/// Draws a uniform duration from the host's random stream.
+Duration draw_in_range(World& world, const Host& host, const DurationRange& range, Choice what);
+
 /// The start command. The process runs after the host's start-up time. Nothing happens if there is one already, unless
 /// that is about to end in good order: then the command waits for its end. crash() forgets it.
 void start_process(World& world, Host& host);

@@ -40,18 +40,11 @@ HostIndex host_of(const World& world, const std::string& name) {
   return host->index;
 }
 
-Duration random_duration(World& world, const Host& host, const DurationRange& range) {
-  const std::int64_t span = nanoseconds(range.high - range.low);
-  if (span == 0) return range.low;
-  Choices& choices = world.rng.choices(host.rng_stream);
-  return range.low +
-         Duration{static_cast<std::int64_t>(choices.below(Choice::start_time, static_cast<std::uint64_t>(span) + 1))};
-}
-
 void start_at(World& world, HostIndex target, const DurationRange& start, const std::optional<Duration>& stop) {
   Host& host = world.hosts[target];
   host.state = ProcessState::starting;
-  world.scheduler.schedule(kStart + random_duration(world, host, start), target, event_kind::started, host.generation);
+  world.scheduler.schedule(kStart + draw_in_range(world, host, start, Choice::start_time), target, event_kind::started,
+                           host.generation);
   if (stop) world.scheduler.schedule(kStart + *stop, target, event_kind::stop_client, host.generation);
 }
 

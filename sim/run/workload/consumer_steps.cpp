@@ -26,13 +26,6 @@ using Offsets = std::vector<OffsetCommitRequest::Partition>;
 // poll(Duration) of the usual loop; with data it returns at once, so it only bounds how often an idle loop turns.
 constexpr Duration kPollTimeout = 100ms;
 
-template <class Call>
-void call_consumer(World& world, ConsumerDriver& driver, Call&& call) {
-  call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
-    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>) call(program, turn);
-  });
-}
-
 // A group that has worked before has committed offsets. An idle application would not always commit by itself.
 [[gnu::noinline]] void commit_before_the_start(World& world, ConsumerDriver& driver) {
   const core::Consumer* consumer = world.hosts[driver.host].consumer();

@@ -1,9 +1,21 @@
 // Steps of a consumer's application that several files of this folder share.
 #pragma once
 
+#include "sim/run/host/runtime.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {
+
+inline core::Consumer& consumer_of(World& world, const ConsumerDriver& driver) {
+  return get<core::Consumer>(world.hosts[driver.host].program);
+}
+
+template <class Call>
+void call_consumer(World& world, const ConsumerDriver& driver, Call&& call) {
+  call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
+    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>) call(program, turn);
+  });
+}
 
 /// poll(timeout) of the application.
 void poll(World& world, ConsumerDriver& driver, Duration timeout);

@@ -18,21 +18,10 @@ using Step = ConsumerDriver::Step;
 
 constexpr std::string_view kIllegalState = "IllegalStateException";
 
-core::Consumer& consumer_of(World& world, const ConsumerDriver& driver) {
-  return get<core::Consumer>(world.hosts[driver.host].program);
-}
-
 // What a call for a partition that is not assigned throws.
 std::string_view not_assigned(World& world, const ConsumerDriver& driver) {
   const bool librdkafka = consumer_of(world, driver).config().client.is_librdkafka();
   return librdkafka ? core::consumer::librdkafka_error::kUnknownPartition : kIllegalState;
-}
-
-template <class Call>
-void on_member(World& world, const ConsumerDriver& driver, Call&& call) {
-  call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
-    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>) call(program, turn);
-  });
 }
 
 TopicPartition partition_id(const World& world, const AssignedPartition& named) {
@@ -61,14 +50,15 @@ void commit_call(World& world, ConsumerDriver& driver, std::size_t entry, const 
   if (!call.async) {
     driver.step = Step::calling;
     driver.awaited_call = number;
-    on_member(world, driver,
-              [&](core::Consumer& consumer, Turn& turn) { consumer.commit_sync(number, std::move(offsets), turn); });
+    call_consumer(world, driver, [&](core::Consumer& consumer, Turn& turn) {
+      consumer.commit_sync(number, std::move(offsets), turn);
+    });
     return;
   }
   driver.unheard.emplace(number, entry);
   driver.calling.reset();
-  on_member(world, driver,
-            [&](core::Consumer& consumer, Turn& turn) { consumer.commit_async(number, std::move(offsets), turn); });
+  call_consumer(world, driver,
+                [&](core::Consumer& consumer, Turn& turn) { consumer.commit_async(number, std::move(offsets), turn); });
   goes_on(world, driver, {});
   world.hooks().call_made(world, entry);
 }
@@ -98,12 +88,12 @@ void seek_call(World& world, ConsumerDriver& driver, const SeekTarget& call) {
     driver.step = Step::calling;
     driver.awaited_call = number;
     const Instant time = call.time.from_now ? world.now() + call.time.time : kStart + call.time.time;
-    on_member(world, driver,
-              [&](core::Consumer& consumer, Turn& turn) { consumer.seek_to_time(number, partitions, time, turn); });
+    call_consumer(world, driver,
+                  [&](core::Consumer& consumer, Turn& turn) { consumer.seek_to_time(number, partitions, time, turn); });
     return;
   }
   bool assigned = !call.offsets.empty() || !partitions.empty() || call.to != SeekTarget::To::offset;
-  on_member(world, driver, [&](core::Consumer& consumer, Turn& turn) {
+  call_consumer(world, driver, [&](core::Consumer& consumer, Turn& turn) {
     for (const auto& [named, offset] : call.offsets)
       assigned = assigned && consumer.seek(partition_id(world, named), Offset{offset}, turn);
     if (!call.offsets.empty()) return;
@@ -130,13 +120,13 @@ void subscribe_call(World& world, ConsumerDriver& driver, const verbs::Subscribe
   for (const std::string& name : call.topics.empty() ? group.topics : call.topics)
     topics.push_back(View{world}.topic(name));
   bool allowed = false;
-  on_member(world, driver,
-            [&](core::Consumer& consumer, Turn& turn) { allowed = consumer.subscribe(std::move(topics), turn); });
+  call_consumer(world, driver,
+                [&](core::Consumer& consumer, Turn& turn) { allowed = consumer.subscribe(std::move(topics), turn); });
   goes_on(world, driver, allowed ? std::string_view{} : kIllegalState);
 }
 
 void unsubscribe_call(World& world, ConsumerDriver& driver) {
-  on_member(world, driver, [&](core::Consumer& consumer, Turn& turn) { consumer.unsubscribe(turn); });
+  call_consumer(world, driver, [&](core::Consumer& consumer, Turn& turn) { consumer.unsubscribe(turn); });
   driver.to_process.clear();
   driver.done_of_front = 0;
   if (driver.step != Step::listening) goes_on(world, driver, {});  // else after its listener

@@ -16,13 +16,6 @@ namespace {
 
 using Step = ConsumerDriver::Step;
 
-template <class Call>
-void in_listener(World& world, const ConsumerDriver& driver, Call&& call) {
-  call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
-    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>) call(program, turn);
-  });
-}
-
 const ListenerSpec& callback_for(const MemberSpec& member, ListenerCalled::Event event) {
   if (event == ListenerCalled::Event::assigned) return member.on_assigned;
   return event == ListenerCalled::Event::lost && member.on_lost ? *member.on_lost : member.on_revoked;
@@ -71,13 +64,13 @@ void listen(World& world, ConsumerDriver& driver) {
     const std::int32_t call = driver.next_call++;
     driver.awaited_call = call;
     if (world.observer != nullptr) world.observer->call_began(world, driver.host);
-    return in_listener(world, driver, [call](core::Consumer& consumer, Turn& turn) {
+    return call_consumer(world, driver, [call](core::Consumer& consumer, Turn& turn) {
       consumer.commit_sync(call, std::nullopt, turn);
     });
   }
   const bool unsubscribed = driver.listener.within == Step::waiting;
   driver.step = driver.listener.within;
-  in_listener(world, driver, [](core::Consumer& consumer, Turn& turn) { consumer.listener_returned(turn); });
+  call_consumer(world, driver, [](core::Consumer& consumer, Turn& turn) { consumer.listener_returned(turn); });
   world.lag_cache.has_run(driver.host, true);  // the member has owned the revoked partitions until now
   if (!unsubscribed) return;                   // poll() and close() report their own return
   call_over(world, driver, {});

@@ -19,10 +19,6 @@ namespace {
 
 using Step = ConsumerDriver::Step;
 
-core::Consumer& client_of(World& world, const ConsumerDriver& driver) {
-  return get<core::Consumer>(world.hosts[driver.host].program);
-}
-
 // The key is hashed again, because all keys of a partition may have the same partitioner hash modulo the thread count.
 std::size_t thread_for(const World& world, const ConsumerDriver& driver, const UnprocessedRecord& record) {
   const std::size_t threads = driver.work.threads.size();
@@ -69,8 +65,8 @@ void apply_backpressure(World& world, ConsumerDriver& driver) {
   const bool was_paused = work.backpressure;
   work.backpressure = work.unprocessed > (was_paused ? limit / 2 : limit);
   if (!work.backpressure && !was_paused) return;
-  for (const TopicPartition tp : client_of(world, driver).assignment())
-    if (!work.paused_until.contains(tp)) client_of(world, driver).pause(tp, work.backpressure);
+  for (const TopicPartition tp : consumer_of(world, driver).assignment())
+    if (!work.paused_until.contains(tp)) consumer_of(world, driver).pause(tp, work.backpressure);
 }
 
 // The member must rejoin or close. It drops the rest of the poll, and moves its positions back, so that a commit covers
@@ -98,7 +94,7 @@ void init_record_work(World& world, ConsumerDriver& driver) {
 
 void seek_own_offsets(World& world, const ConsumerDriver& driver) {
   if (!keeps_own_offsets(driver.member)) return;
-  for (const TopicPartition tp : client_of(world, driver).assignment()) {
+  for (const TopicPartition tp : consumer_of(world, driver).assignment()) {
     const auto& processed = world.processed.at(driver.group);
     const auto found = processed.find({0, tp});
     if (found == processed.end()) continue;
@@ -196,7 +192,7 @@ void begin_work(World& world, ConsumerDriver& driver) {
   RecordWork& work = driver.work;
   work.work_pending = false;
   if (driver.member.workers.threads == 0) {
-    const bool rejoins = std::exchange(work.in_heartbeat, false) && !client_of(world, driver).membership_settled();
+    const bool rejoins = std::exchange(work.in_heartbeat, false) && !consumer_of(world, driver).membership_settled();
     if (rejoins || closes_between_records(driver)) abandon_poll(world, driver);
     if (work.unprocessed == 0) return finish_poll_round(world, driver);
     if (heartbeat_if_due(world, driver)) return;
@@ -217,7 +213,7 @@ bool closes_between_records(const ConsumerDriver& driver) {
 
 bool heartbeat_if_due(World& world, ConsumerDriver& driver) {
   if (!driver.member.config.heartbeats_between_records ||
-      !client_of(world, driver).membership().is_heartbeat_due(world.now()))
+      !consumer_of(world, driver).membership().is_heartbeat_due(world.now()))
     return false;
   driver.work.in_heartbeat = driver.work.work_pending = true;
   driver.step = Step::committing;
@@ -236,7 +232,7 @@ Duration before_poll(World& world, ConsumerDriver& driver, Duration timeout) {
   for (auto at = work.paused_until.begin(); at != work.paused_until.end();) {
     const auto& [tp, due] = *at;
     const bool waits = due > world.now();
-    const bool assigned = client_of(world, driver).pause(tp, waits || work.backpressure);
+    const bool assigned = consumer_of(world, driver).pause(tp, waits || work.backpressure);
     if (waits && assigned) timeout = std::min(timeout, due - world.now());
     at = waits && assigned ? std::next(at) : work.paused_until.erase(at);
   }
@@ -268,7 +264,7 @@ bool commit_processed(World& world, ConsumerDriver& driver, bool wait) {
     return true;
   }
   std::vector<OffsetCommitRequest::Partition> offsets;
-  const std::vector<TopicPartition> owned = client_of(world, driver).assignment();
+  const std::vector<TopicPartition> owned = consumer_of(world, driver).assignment();
   for (auto& [tp, records] : driver.work.open) {
     const std::int64_t next = offset_to_commit(driver, records);
     if (next < 0) continue;

@@ -30,16 +30,12 @@ Node& ensure_field(Node& map, std::string_view key, Node::Kind kind) {
   return *map.find(key);
 }
 
-void drop_field(Node& map, std::string_view key) {
-  std::erase_if(map.fields, [&](const Field& field) { return field.key == key; });
-}
-
 void replace_assignment(Node& topic) {
   const Node* assignment = topic.find("assignment");
   if (assignment == nullptr) return;
   const std::size_t partitions = assignment->items.size();
   const std::size_t replicas = assignment->items.front().items.size();
-  drop_field(topic, "assignment");
+  erase_field(topic, "assignment");
   ensure_field(topic, "partitions", Node::Kind::text).text = std::to_string(partitions);
   ensure_field(topic, "replication.factor", Node::Kind::text).text = std::to_string(replicas);
 }
@@ -61,8 +57,8 @@ void move_to_brokers(Node& scenario, std::string_view key, std::string_view brok
   ensure_field(defaults, broker_setting, Node::Kind::text).text = common;
   for (Field& topic : scenario.find("topics")->fields) {
     Node& map = *holder(topic);
-    if (text_of(map.find(key)) == common) drop_field(map, key);
-    if (map.fields.empty()) drop_field(topic.value, "config");
+    if (text_of(map.find(key)) == common) erase_field(map, key);
+    if (map.fields.empty()) erase_field(topic.value, "config");
   }
 }
 

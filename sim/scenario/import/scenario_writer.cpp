@@ -16,24 +16,11 @@
 namespace kafkasim::sim {
 namespace {
 
-Node text_node(std::string value) {
-  Node node;
-  node.kind = Node::Kind::text;
-  node.text = std::move(value);
-  return node;
-}
-
-Node map_node() {
-  Node node;
-  node.kind = Node::Kind::map;
-  return node;
-}
-
 void put_field(Node& map, std::string key, Node value) { map.fields.push_back({std::move(key), {}, std::move(value)}); }
 
 Node settings_node(const ImportedSettings& settings) {
   Node config = map_node();
-  for (const auto& [name, value] : settings) put_field(config, name, text_node(value));
+  for (const auto& [name, value] : settings) put_field(config, name, scalar_node(value));
   return config;
 }
 
@@ -44,7 +31,7 @@ void put_config(Node& map, const ImportedSettings& settings) {
 Node list_node(const std::vector<std::string>& texts) {
   Node list;
   list.kind = Node::Kind::list;
-  for (const std::string& text : texts) list.items.push_back(text_node(text));
+  for (const std::string& text : texts) list.items.push_back(scalar_node(text));
   return list;
 }
 
@@ -81,11 +68,11 @@ class ScenarioWriter {
     Node all_topics = topics();
     add_variants();
     Node root = map_node();
-    put_field(root, "name", text_node(name.empty() ? "imported" : printable_line(name)));
-    if (!imported_.release.name.empty()) put_field(root, "kafka", text_node(imported_.release.name));
+    put_field(root, "name", scalar_node(name.empty() ? "imported" : printable_line(name)));
+    if (!imported_.release.name.empty()) put_field(root, "kafka", scalar_node(imported_.release.name));
     if (imported_.release.is_assumed) guesses_.push_back({{"kafka"}, "the release of your brokers"});
-    put_field(root, "start", text_node("warm"));
-    put_field(root, "duration", text_node("30s"));
+    put_field(root, "start", scalar_node("warm"));
+    put_field(root, "duration", scalar_node("30s"));
     put_field(root, "cluster", cluster());
     put_field(root, "topics", std::move(all_topics));
     Node producers = map_node(), consumers = map_node(), timeline = list_node({});
@@ -98,7 +85,7 @@ class ScenarioWriter {
     put_field(root, "consumers", std::move(consumers));
     for (const auto& entry : user_entries(needed_, imported_)) {
       timeline.items.push_back(map_node());
-      for (const auto& [key, value] : entry) put_field(timeline.items.back(), key, text_node(value));
+      for (const auto& [key, value] : entry) put_field(timeline.items.back(), key, scalar_node(value));
     }
     if (!timeline.items.empty()) put_field(root, "timeline", std::move(timeline));
     if (!variants_.fields.empty()) put_field(root, "variants", std::move(variants_));
@@ -157,15 +144,15 @@ class ScenarioWriter {
 
   Node cluster() {
     Node node = map_node(), per_broker = map_node();
-    put_field(node, "brokers", text_node(std::to_string(brokers())));
+    put_field(node, "brokers", scalar_node(std::to_string(brokers())));
     if (plan_.has_assumed_brokers) guesses_.push_back({{"cluster", "brokers"}, "the number of your brokers"});
     if (imported_.nodes.empty()) guesses_.push_back({{"cluster", "zookeeper"}, "the number of your ZooKeeper servers"});
     if (imported_.release.zookeeper_servers > 0)
-      put_field(node, "zookeeper", text_node(std::to_string(imported_.release.zookeeper_servers)));
+      put_field(node, "zookeeper", scalar_node(std::to_string(imported_.release.zookeeper_servers)));
     else if (plan_.controllers > 1 || (plan_.combined && brokers() > 1) ||
              imported_.release.number < kKraftIsProductionReady)
-      put_field(node, "controllers", text_node(std::to_string(plan_.controllers)));
-    if (plan_.combined) put_field(node, "combined", text_node("true"));
+      put_field(node, "controllers", scalar_node(std::to_string(plan_.controllers)));
+    if (plan_.combined) put_field(node, "combined", scalar_node("true"));
     std::vector<std::string> racks;
     int id = 0;
     for (const PlannedBroker& broker : plan_.brokers) {
@@ -174,8 +161,8 @@ class ScenarioWriter {
       if (!broker.config.empty()) put_field(per_broker, std::to_string(id), settings_node(broker.config));
     }
     if (!racks.empty()) put_field(node, "racks", list_node(racks));
-    if (plan_.log_dirs > 1) set_key(node, "disk/dirs", text_node(std::to_string(plan_.log_dirs)));
-    if (!plan_.disk_capacity.empty()) set_key(node, "disk/capacity", text_node(plan_.disk_capacity));
+    if (plan_.log_dirs > 1) set_key(node, "disk/dirs", scalar_node(std::to_string(plan_.log_dirs)));
+    if (!plan_.disk_capacity.empty()) set_key(node, "disk/capacity", scalar_node(plan_.disk_capacity));
     put_config(node, plan_.config);
     if (!per_broker.fields.empty()) put_field(node, "brokers.config", std::move(per_broker));
     return node;
@@ -213,9 +200,9 @@ class ScenarioWriter {
         put_field(node, "assignment", std::move(assignment));
       } else {
         if (const int count = parse_count(topic.partitions, 10'000); count > 0)
-          put_field(node, "partitions", text_node(std::to_string(count)));
+          put_field(node, "partitions", scalar_node(std::to_string(count)));
         if (const int count = parse_count(topic.replicas); count > 0)
-          put_field(node, "replication.factor", text_node(std::to_string(count)));
+          put_field(node, "replication.factor", scalar_node(std::to_string(count)));
       }
       // The brokers' files would give Kafka's default. Without them, the topic gets that of the simulator.
       if (node.find("assignment") == nullptr && node.find("replication.factor") == nullptr &&
@@ -264,9 +251,9 @@ class ScenarioWriter {
   }
 
   static void put_client_keys(Node& node, const ImportedClient& client, const ImportedSettings& config) {
-    if (client.librdkafka) put_field(node, "client", text_node("librdkafka"));
-    if (!client.principal.empty()) put_field(node, "principal", text_node(client.principal));
-    for (const auto& [key, value] : client.keys) set_key(node, key, text_node(value));
+    if (client.librdkafka) put_field(node, "client", scalar_node("librdkafka"));
+    if (!client.principal.empty()) put_field(node, "principal", scalar_node(client.principal));
+    for (const auto& [key, value] : client.keys) set_key(node, key, scalar_node(value));
     put_config(node, config);
   }
 
@@ -281,15 +268,15 @@ class ScenarioWriter {
     Node node = map_node();
     const std::vector<std::string> names = use_topics(client, "write");
     put_field(node, names.size() == 1 ? "topic" : "topics",
-              names.size() == 1 ? text_node(names.front()) : list_node(names));
-    if (client.instances > 1) put_field(node, "instances", text_node(std::to_string(client.instances)));
-    put_field(node, "rate", text_node("100/s"));
+              names.size() == 1 ? scalar_node(names.front()) : list_node(names));
+    if (client.instances > 1) put_field(node, "instances", scalar_node(std::to_string(client.instances)));
+    put_field(node, "rate", scalar_node("100/s"));
     if (std::any_of(names.begin(), names.end(), [&](const std::string& name) { return compacted_.contains(name); })) {
       remark("A compacted topic needs keys, so its producer gets example keys.");
-      put_field(node, "key", text_node(kExampleKeys));
+      put_field(node, "key", scalar_node(kExampleKeys));
     }
     if (!client.keys.contains("transaction/every") && is_transactional(client.config))
-      set_key(node, "transaction/every", text_node(kExampleTransaction));
+      set_key(node, "transaction/every", scalar_node(kExampleTransaction));
     if (const std::string id = value_in(client.config, "transactional.id"); !id.empty())
       needed_.push_back({client.principal, "write", "transactional.id", id, id});
     put_client_keys(node, client, client.config);
@@ -304,7 +291,7 @@ class ScenarioWriter {
   }
 
   Node members_of(const ImportedClient& client) const {
-    if (client.member_topics.empty()) return text_node(std::to_string(client.instances));
+    if (client.member_topics.empty()) return scalar_node(std::to_string(client.instances));
     Node members = map_node();
     for (const std::vector<std::string>& topics : client.member_topics) {
       std::vector<std::string> names;
@@ -345,12 +332,12 @@ class ScenarioWriter {
     put_subscription(node, client);
     const ImportedSettings& config = client.config;
     if (client.instances > 1) put_field(node, "members", members_of(client));
-    put_field(node, "process", text_node(kExampleProcessing));
+    put_field(node, "process", scalar_node(kExampleProcessing));
     const bool manual_commit = lower_case(value_in(config, "enable.auto.commit")).starts_with('f');
     if (manual_commit && client.commit.empty())
       remark("enable.auto.commit is false, so the application is assumed to commit after each poll.");
     if (manual_commit || !client.commit.empty())
-      put_field(node, "commit", text_node(client.commit.empty() ? "sync" : client.commit));
+      put_field(node, "commit", scalar_node(client.commit.empty() ? "sync" : client.commit));
     put_client_keys(node, client, config);
     const std::string name = unique_name(client.name.empty() ? client.stand_in : client.name, "consumer", false);
     if (client.name.empty() && client.stand_in.empty())
@@ -376,10 +363,10 @@ class ScenarioWriter {
       Node* const variant = variants_.find(variant_of_[profile]);
       if (variant == nullptr) continue;
       if (!changes.config.empty()) put_field(*variant, path + ".config", settings_node(changes.config));
-      if (changes.instances > 0) put_field(*variant, path + count_key, text_node(std::to_string(changes.instances)));
+      if (changes.instances > 0) put_field(*variant, path + count_key, scalar_node(std::to_string(changes.instances)));
       if (!client.config.contains("transactional.id") && is_transactional(changes.config))
-        set_key(*variant, path + ".transaction/every", text_node(kExampleTransaction));
-      for (const auto& [key, value] : changes.keys) set_key(*variant, path + "." + key, text_node(value));
+        set_key(*variant, path + ".transaction/every", scalar_node(kExampleTransaction));
+      for (const auto& [key, value] : changes.keys) set_key(*variant, path + "." + key, scalar_node(value));
     }
   }
 

@@ -1,7 +1,6 @@
 #include "sim/scenario/literals/hints.hpp"
 
 #include <algorithm>
-#include <numeric>
 
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/other_words.hpp"
@@ -10,25 +9,6 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::size_t kListedCandidates = 28;  // enough for the top-level keys
-
-/// The number of insertions, deletions, replacements and swaps of adjacent characters that turn `a` into `b`.
-std::size_t edit_distance(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> two_rows_back(b.size() + 1);
-  std::vector<std::size_t> previous_row(b.size() + 1);
-  std::vector<std::size_t> row(b.size() + 1);
-  std::iota(previous_row.begin(), previous_row.end(), std::size_t{0});
-  for (std::size_t i = 1; i <= a.size(); ++i) {
-    row[0] = i;
-    for (std::size_t j = 1; j <= b.size(); ++j) {
-      row[j] = std::min({previous_row[j] + 1, row[j - 1] + 1, previous_row[j - 1] + (a[i - 1] == b[j - 1] ? 0U : 1U)});
-      if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
-        row[j] = std::min(row[j], two_rows_back[j - 2] + 1);
-    }
-    two_rows_back = previous_row;
-    previous_row = row;
-  }
-  return previous_row[b.size()];
-}
 
 /// The parts of a dotted name in alphabetical order. It detects the right words in the wrong order.
 std::vector<std::string_view> sorted_words(std::string_view name) {
@@ -45,7 +25,7 @@ std::optional<std::string> nearest(std::string_view name, const std::vector<std:
   std::size_t best_distance = 0;
   for (const std::string& candidate : candidates) {
     const std::size_t allowed = std::max<std::size_t>(1, std::min(name.size(), candidate.size()) / 3);
-    const std::size_t distance = edit_distance(name, candidate);
+    const std::size_t distance = typo_distance(name, candidate);
     const bool nothing_in_common = distance >= std::max(name.size(), candidate.size());
     if (distance == 0 || distance > allowed || nothing_in_common) continue;
     if (!best || distance < best_distance) {

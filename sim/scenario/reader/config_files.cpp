@@ -52,9 +52,7 @@ class ConfigFiles {
   // `config` is a file name, or a list of file names and maps. A later item overrides an earlier one.
   bool expand(Node& config, Section section) {
     if (!config.is_text() && !config.is_list()) return false;
-    Node map;
-    map.kind = Node::Kind::map;
-    map.place = config.place;
+    Node map = map_node(config.place);
     if (config.is_text()) read(config, section, map);
     for (const Node& item : config.items) {
       if (item.is_text()) read(item, section, map);

@@ -20,13 +20,6 @@ std::optional<std::int64_t> member_number(const std::string& text) {
   return number.value;
 }
 
-Node empty_map(const Place& place) {
-  Node node;
-  node.kind = Node::Kind::map;
-  node.place = place;
-  return node;
-}
-
 std::int64_t count_nodes(const Node& node) {
   std::int64_t count = 1 + std::ssize(node.text) / 100;  // a long text takes as much memory as several values
   for (const Field& field : node.fields) count += count_nodes(field.value);
@@ -56,7 +49,7 @@ bool resize_members(Diagnostics& diagnostics, Node& members, const Node& count) 
     const auto original = written.find((number - 1) % old_size + 1);
     if (original == written.end()) {
       // The highest number gives the size of the group.
-      if (number == *size) fields.push_back({std::to_string(number), count.place, empty_map(count.place)});
+      if (number == *size) fields.push_back({std::to_string(number), count.place, map_node(count.place)});
       continue;
     }
     const Field& model = *original->second;

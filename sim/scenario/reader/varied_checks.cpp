@@ -15,16 +15,6 @@ constexpr std::string_view kCannotApply = "this option cannot change the results
 
 std::string assigned_key(const std::string& assignment) { return assignment.substr(0, assignment.find('=')); }
 
-bool have_same_values(const Node& a, const Node& b) {
-  const auto is_in_b = [&](const Field& field) {
-    const Node* other = b.find(field.key);
-    return other != nullptr && have_same_values(field.value, *other);
-  };
-  return a.kind == b.kind && a.text == b.text && a.fields.size() == b.fields.size() &&
-         std::all_of(a.fields.begin(), a.fields.end(), is_in_b) &&
-         std::equal(a.items.begin(), a.items.end(), b.items.begin(), b.items.end(), have_same_values);
-}
-
 }  // namespace
 
 // A value is still in the tree if applying it again changes nothing. That covers maps, null and a number of members.
@@ -43,7 +33,7 @@ std::optional<std::size_t> first_overridden(Node root, std::span<const std::stri
   for (std::size_t i = 0; i < resolved.size(); ++i) {
     Node again = root;
     apply_set(errors, again, resolved[i], folder);
-    if (errors.has_errors() || !have_same_values(root, again)) return i;
+    if (errors.has_errors() || !has_same_values(root, again)) return i;
   }
   return std::nullopt;
 }

@@ -29,26 +29,11 @@ void add_field(Node& map, std::string key, const Node& value) {
   map.fields.push_back({std::move(key), value.place, value});
 }
 
-Node map_at(const Place& place) {
-  Node map;
-  map.kind = Node::Kind::map;
-  map.place = place;
-  return map;
-}
-
-Node text_at(const Place& place, std::string text) {
-  Node node;
-  node.kind = Node::Kind::text;
-  node.text = std::move(text);
-  node.place = place;
-  return node;
-}
-
 /// Returns the settings of the pipeline's consumer or producer. Its own settings override those in the shared `config`.
 Node settings_of_client(const SectionReader& section, Section role, ClientKind kind) {
   const bool consumer = role == Section::consumer;
   const Section client = section_of(role, kind);
-  Node settings = map_at(section.place());
+  Node settings = map_node(section.place());
   if (const Node* shared = section.map("config"))
     for (const Field& field : shared->fields) {
       if (client == Section::producer && field.key == "client.rack") continue;  // only the consumer uses it
@@ -113,13 +98,13 @@ void read_input_and_output(Context& context, const SectionReader& section, Pipel
 
 MemberSpec read_instance(Context& context, const SectionReader& section, const PipelineSpec& pipeline,
                          const std::vector<std::string>& from) {
-  Node node = map_at(section.place());
+  Node node = map_node(section.place());
   copy_keys(section, {"process", "start"}, node);
   const ClientKind kind = read_client(context, section, pipeline.name);
   Node settings = settings_of_client(section, Section::consumer, kind);
   // A transactional pipeline must not consume aborted records.
   if (pipeline.transactional() && settings.find("isolation.level") == nullptr)
-    add_field(settings, "isolation.level", text_at(section.place(), "read_committed"));
+    add_field(settings, "isolation.level", scalar_node("read_committed", section.place()));
   add_field(node, "config", settings);
   MemberSpec member;
   member.config = consumer_defaults(kind, context.rules);
@@ -141,8 +126,8 @@ MemberSpec read_instance(Context& context, const SectionReader& section, const P
 /// Reads the producer of the first instance. The other instances differ only in their names.
 ProducerSpec read_sender(Context& context, const SectionReader& section, const PipelineSpec& pipeline,
                          const Place& place) {
-  Node node = map_at(section.place());
-  if (!pipeline.to.empty()) add_field(node, "topic", text_at(section.place(), pipeline.to));
+  Node node = map_node(section.place());
+  if (!pipeline.to.empty()) add_field(node, "topic", scalar_node(pipeline.to, section.place()));
   const bool librdkafka = context.librdkafka_clients.contains(pipeline.name);
   copy_keys(section, {"payload", "headers"}, node);
   if (librdkafka) copy_keys(section, {"client"}, node);
@@ -150,7 +135,7 @@ ProducerSpec read_sender(Context& context, const SectionReader& section, const P
       settings_of_client(section, Section::producer, librdkafka ? ClientKind::librdkafka : ClientKind::java);
   const Node* id = settings.find("transactional.id");
   if (pipeline.transactional() && id == nullptr)
-    add_field(settings, "transactional.id", text_at(section.place(), pipeline.name));
+    add_field(settings, "transactional.id", scalar_node(pipeline.name, section.place()));
   if (!pipeline.transactional() && id != nullptr) {  // only a warning, as in read_delivery()
     context.no_effect(id->place, "'transactional.id' has no effect without 'delivery: transactional'");
     std::erase_if(settings.fields, [](const Field& field) { return field.key == "transactional.id"; });

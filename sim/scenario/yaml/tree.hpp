@@ -39,6 +39,13 @@ struct Field {
 inline constexpr int kMaxDepth = 16;
 inline constexpr int kMaxValues = 50'000;
 
+Node scalar_node(std::string text, const Place& place = {});
+Node map_node(const Place& place = {});
+void erase_field(Node& map, std::string_view key);
+
+/// The order of a map's keys and the quotation marks do not count.
+bool has_same_values(const Node& a, const Node& b);
+
 /// "a map", "a list", "a text", "nothing".
 std::string_view kind_name(const Node& node);
 

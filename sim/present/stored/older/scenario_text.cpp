@@ -17,8 +17,7 @@ Node tree_of(const std::string& text) {
 }
 
 Node map_with(Field field) {
-  Node map;
-  map.kind = Node::Kind::map;
+  Node map = map_node();
   map.fields.push_back(std::move(field));
   return map;
 }

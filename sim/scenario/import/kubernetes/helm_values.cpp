@@ -172,8 +172,7 @@ bool read_helm_release(const Resource& resource, ImportedConfig& imported) {
   const Node* source = resource.at(is_flux ? "spec/chart/spec" : "spec/source");
   if (text_at(source, "chart") != "kafka") return false;
   const Node* holder = is_flux ? resource.at("spec") : at(source, "helm");
-  Node values;
-  values.kind = Node::Kind::map;
+  Node values = map_node();
   const Node* given = at(holder, "valuesObject");
   if (is_blank(given)) given = at(holder, "values");
   if (given != nullptr && given->is_map()) values = *given;
