@@ -309,14 +309,4 @@ consumer::JoinStep Consumer::background_step() const {
   return membership.awaits_commit() ? consumer::JoinStep::commit : consumer::JoinStep::sync;
 }
 
-bool Consumer::idle() const {
-  if (librdkafka_) return librdkafka_->idle(*this);
-  if (fetcher_.buffered() || transport_.has_arrivals() || !subscriptions_.has_all_positions()) return false;
-  const bool failed = network_thread_ && membership_status().state == consumer::MembershipState::fatal;
-  if (listener_ || (subscribed() && !membership_settled() && !failed)) return false;
-  const std::vector<TopicPartition>& all = subscriptions_.order();
-  return std::all_of(all.begin(), all.end(),
-                     [this](TopicPartition tp) { return fetcher_.pending(subscriptions_.find(tp)->reads_from()); });
-}
-
 }  // namespace kafkasim::core

@@ -146,9 +146,6 @@ class Consumer {
   /// The broker its fetches of that partition go to; unknown: not assigned, or no leader is known.
   BrokerId reads_from(TopicPartition tp) const;
   BrokerId believed_leader(TopicPartition tp) const { return metadata_.leader(tp).id; }
-  /// Nothing is buffered, every position is valid, no rebalance is under way and every assigned partition is covered by
-  /// a fetch that waits at its leader.
-  bool idle() const;
   const ConsumerConfig& config() const { return config_; }
   const ClientMetadata& metadata() const { return metadata_; }
   const NetworkClient& network(consumer::Link link) const { return transport_.network(link); }

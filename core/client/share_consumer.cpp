@@ -60,15 +60,11 @@ void ShareConsumer::subscribe(std::vector<TopicId> topics, Turn& turn) {
 void ShareConsumer::unsubscribe(Turn& turn) { client_->unsubscribe(turn); }
 void ShareConsumer::close(Turn& turn) { client_->close(turn); }
 
-const std::string& ShareConsumer::client_id() const { return client_->member().client_id(); }
-GroupId ShareConsumer::group() const { return client_->member().group(); }
 const ConsumerConfig& ShareConsumer::config() const { return client_->config(); }
 bool ShareConsumer::closed() const { return client_->closed(); }
 bool ShareConsumer::subscribed() const { return !client_->member().subscription().empty(); }
-bool ShareConsumer::in_call() const { return client_->in_call(); }
 const std::vector<TopicPartition>& ShareConsumer::assignment() const { return client_->member().assignment(); }
 std::int32_t ShareConsumer::member_epoch() const { return client_->member().epoch(); }
-BrokerId ShareConsumer::coordinator() const { return client_->member().coordinator(); }
 const ClientMetadata& ShareConsumer::metadata() const { return client_->metadata(); }
 std::vector<PolledRecords> ShareConsumer::unacknowledged() const { return client_->records().unacknowledged(); }
 std::vector<PayloadId> ShareConsumer::fetched() const { return client_->records().payloads(); }

@@ -64,18 +64,13 @@ class ShareConsumer {
 
   // --- views --------------------------------------------------------------------------------------------------------
   NodeId id() const { return self_; }
-  const std::string& client_id() const;
-  GroupId group() const;
   const ConsumerConfig& config() const;
   bool closed() const;
   bool subscribed() const;
-  /// The application is inside a blocking call.
-  bool in_call() const;
   /// Ascending.
   const std::vector<TopicPartition>& assignment() const;
   /// 0 while the consumer is not a member.
   std::int32_t member_epoch() const;
-  BrokerId coordinator() const;
   const ClientMetadata& metadata() const;
   /// The records that poll() has returned and that have no acknowledgement yet.
   std::vector<PolledRecords> unacknowledged() const;

@@ -81,7 +81,6 @@ class Fetcher {
   /// is handed out.
   Fetched collect(const ConsumerConfig& config, SubscriptionState& subscriptions, ClientMetadata& metadata,
                   Thrown& thrown, Turn& turn);
-  bool buffered() const { return in_line_.has_value() || !completed_.empty(); }
   /// Whether the buffer has a partition's response that poll() has not begun to hand out (C-76).
   bool has_queued_fetches() const { return !completed_.empty(); }
   /// Whether it has fetched batches of the partition that reach beyond `offset`.

@@ -38,7 +38,6 @@ class Client {
   const Membership& member() const { return member_; }
   const HeldRecords& records() const { return records_; }
   bool closed() const { return call_.stage == Stage::closed; }
-  bool in_call() const { return call_.stage != Stage::none && !closed(); }
   bool idle() const { return member_.epoch() > 0 && records_.empty() && !sessions_.has_acknowledgements(); }
 
   enum class Stage : std::uint8_t { none, poll, commit, closing_sessions, leaving, closed };

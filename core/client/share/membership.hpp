@@ -35,12 +35,9 @@ class Membership {
   ErrorCode take_error() { return std::exchange(error_, ErrorCode::NONE); }
 
   ShareSessionHeader session_header(std::int32_t epoch) const { return {group_, epoch, member_id_, client_id_}; }
-  GroupId group() const { return group_; }
-  const std::string& client_id() const { return client_id_; }
   const std::vector<TopicId>& subscription() const { return subscription_; }
   const std::vector<TopicPartition>& assignment() const { return assignment_; }
   std::int32_t epoch() const { return epoch_; }
-  BrokerId coordinator() const { return coordinator_; }
   /// The heartbeat that leaves has no result yet.
   bool leaving() const { return leaves_in_flight_ > 0; }
 

@@ -41,8 +41,6 @@ class Fingerprint {
 
   /// 32 hexadecimal digits.
   std::string hex() const { return digits(first_half()) + digits(second_half()); }
-  /// The first eight of them, for people.
-  std::string short_hex() const { return hex().substr(0, 8); }
 
   FIELDS(low_, high_)
   friend constexpr bool operator==(const Fingerprint&, const Fingerprint&) = default;

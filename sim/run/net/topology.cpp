@@ -29,6 +29,4 @@ void Topology::mend(HostIndex from, HostIndex to) {
   --cuts_[index(from, to)];
 }
 
-void Topology::mend_all() { cuts_.clear(); }
-
 }  // namespace kafkasim::sim

@@ -43,7 +43,6 @@ class Topology {
   /// Faults add up: a direction carries again when the last cut on it is undone.
   void cut(HostIndex from, HostIndex to);
   void mend(HostIndex from, HostIndex to);
-  void mend_all();
 
   friend bool operator==(const Topology&, const Topology&) = default;
   FIELDS(size_, names_, links_, between_racks_, cuts_)

@@ -174,7 +174,6 @@ TEST_CASE("a copy of a consumer goes on by itself and compares equal until then"
   FakeCluster cluster = reading(earliest(), 5);
   const Consumer before = cluster.consumer;
   CHECK(before == cluster.consumer);
-  CHECK(before.idle());
   cluster.append(orders(0), 1, 1);
   CHECK(cluster.poll(1s) == "orders-0 5..5");
   CHECK(!(before == cluster.consumer));

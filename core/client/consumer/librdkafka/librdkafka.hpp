@@ -49,8 +49,6 @@ class Consumer::Librdkafka {
   bool awaits_commits() const { return awaits_commits_; }
   /// It has exceeded max.poll.interval.ms, and sends no heartbeats until the application polls again.
   bool stopped_heartbeats() const { return poll_interval_exceeded_; }
-  /// No record is queued, no rebalance callback waits, and each assigned partition has a fetch in flight.
-  bool idle(const Consumer& self) const;
 
   /// A commit from its request until its outcome.
   struct Commit {

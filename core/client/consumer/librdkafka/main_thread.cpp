@@ -201,13 +201,4 @@ void Consumer::Librdkafka::on_committed(Consumer& self, ErrorCode error, const R
   }
 }
 
-bool Consumer::Librdkafka::idle(const Consumer& self) const {
-  if (failed()) return true;
-  if (!prefetcher_.queue().empty() || in_rebalance() || suspended_) return false;
-  if (!self.subscriptions_.has_all_positions() || (self.subscribed() && !self.membership_settled())) return false;
-  const std::vector<TopicPartition>& assigned = self.subscriptions_.order();
-  return std::all_of(assigned.begin(), assigned.end(),
-                     [&](TopicPartition tp) { return prefetcher_.pending(self.reads_from(tp)); });
-}
-
 }  // namespace kafkasim::core

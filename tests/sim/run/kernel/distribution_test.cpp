@@ -114,7 +114,7 @@ TEST_CASE("a table is monotone and reaches its given points", "[kernel][distribu
 TEST_CASE("tables are the same bits everywhere", "[kernel][distribution]") {
   for (const Case& c : standard_cases()) {
     INFO(c.name);
-    CHECK(hash_state(c.made).short_hex() == c.digest);
+    CHECK(hash_state(c.made).hex().substr(0, 8) == c.digest);
   }
 }
 

@@ -20,7 +20,6 @@ TEST_CASE("fingerprints are the same on every compiler and platform", "[kernel][
   CHECK(fingerprint.hex() == "117a2789ef53c6b6c99c992f39a8b649");
   fingerprint.absorb(std::string_view{"orders-0, leader 2"});
   CHECK(fingerprint.hex() == "b76b5ed8f09fb88f3350eb908ae8f3a2");
-  CHECK(fingerprint.short_hex() == fingerprint.hex().substr(0, 8));
 }
 
 TEST_CASE("every bit of a record moves about half the bits of the fingerprint", "[kernel][fingerprint]") {

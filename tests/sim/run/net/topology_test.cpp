@@ -48,8 +48,6 @@ TEST_CASE("cuts add up and have a direction", "[net]") {
   topology.cut(0, 1);
   topology.cut(2, 0);
   CHECK_FALSE(topology == three_racks());
-  topology.mend_all();
-  CHECK(topology == three_racks());
 }
 
 }  // namespace kafkasim::sim::topology_test
