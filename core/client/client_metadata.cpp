@@ -5,6 +5,7 @@
 
 #include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/lookup.hpp"
 
 namespace kafkasim::core {
 namespace {
@@ -301,14 +302,10 @@ ClientMetadata::Leader ClientMetadata::leader(TopicPartition tp) const {
     const bool known = entry != shared_->end() && entry->partition == tp && knows(tp.topic);
     return known ? Leader{entry->leader, entry->leader_epoch} : Leader{};
   }
-  const auto it = leaders_.find(tp);
-  return it == leaders_.end() ? Leader{} : it->second;
+  return value_or(leaders_, tp, Leader{});
 }
 
-std::int32_t ClientMetadata::partition_count(TopicId topic) const {
-  const auto it = partition_counts_.find(topic);
-  return it == partition_counts_.end() ? 0 : it->second;
-}
+std::int32_t ClientMetadata::partition_count(TopicId topic) const { return value_or(partition_counts_, topic, 0); }
 
 SmallVector<std::int32_t, 16> ClientMetadata::available(TopicId topic) const {
   SmallVector<std::int32_t, 16> numbers;

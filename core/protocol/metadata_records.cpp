@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "core/base/invariant.hpp"
+#include "core/base/lookup.hpp"
 
 namespace kafkasim {
 
@@ -54,15 +55,9 @@ bool BrokerRegistration::has_offline(TopicPartition tp) const {
   return std::binary_search(offline_replicas.begin(), offline_replicas.end(), tp);
 }
 
-const PartitionRegistration* MetadataImage::partition(TopicPartition tp) const {
-  const auto found = partitions.find(tp);
-  return found == partitions.end() ? nullptr : &found->second;
-}
+const PartitionRegistration* MetadataImage::partition(TopicPartition tp) const { return find_value(partitions, tp); }
 
-const BrokerRegistration* MetadataImage::broker(BrokerId id) const {
-  const auto found = brokers.find(id);
-  return found == brokers.end() ? nullptr : &found->second;
-}
+const BrokerRegistration* MetadataImage::broker(BrokerId id) const { return find_value(brokers, id); }
 
 bool MetadataImage::active(BrokerId id) const {
   const BrokerRegistration* found = broker(id);

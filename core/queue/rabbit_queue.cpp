@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/base/lookup.hpp"
 
 namespace kafkasim::queue {
 namespace {
@@ -144,10 +145,7 @@ std::vector<Message> RabbitQueue::crash(Instant written_until) {
   return lost;
 }
 
-RabbitQueue::Consumer* RabbitQueue::find(WorkerId worker) {
-  const auto found = consumers_.find(worker);
-  return found == consumers_.end() ? nullptr : &found->second;
-}
+RabbitQueue::Consumer* RabbitQueue::find(WorkerId worker) { return find_value(consumers_, worker); }
 
 RabbitQueue::Consumer* RabbitQueue::next_consumer() {
   if (!settings_.single_active_consumer) return round_robin_.empty() ? nullptr : find(round_robin_.begin()->second);

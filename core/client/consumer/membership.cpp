@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/group/assignor/assignor.hpp"
 
@@ -152,9 +153,8 @@ std::optional<AssignmentChange> ClassicMembership::give_up_before_join(Membershi
     return AssignmentChange{std::move(owned), lost, std::nullopt, {}};
   }
   std::vector<TopicPartition> kept;
-  std::copy_if(owned.begin(), owned.end(), std::back_inserter(kept), [&host](TopicPartition tp) {
-    return std::find(host.topics.begin(), host.topics.end(), tp.topic) != host.topics.end();
-  });
+  std::copy_if(owned.begin(), owned.end(), std::back_inserter(kept),
+               [&host](TopicPartition tp) { return has_element(host.topics, tp.topic); });
   if (kept.size() == owned.size()) return std::nullopt;
   return AssignmentChange{without(owned, kept), false, std::nullopt, std::move(kept)};
 }
@@ -196,9 +196,8 @@ std::optional<AssignmentChange> ClassicMembership::take_assignment(Assignment as
   if (!leader_) assignment_snapshot_.reset();
   group_metadata_ = identity_;
   const std::vector<TopicId>& allowed = host.matching ? *host.matching : host.topics;
-  const bool matches = std::all_of(assignment.begin(), assignment.end(), [&allowed](TopicPartition tp) {
-    return std::find(allowed.begin(), allowed.end(), tp.topic) != allowed.end();
-  });
+  const bool matches = std::all_of(assignment.begin(), assignment.end(),
+                                   [&allowed](TopicPartition tp) { return has_element(allowed, tp.topic); });
   if (!matches) {
     rejoin_needed_ = true;
     return std::nullopt;

@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "core/base/id_map.hpp"
 #include "core/log/log.hpp"
 #include "core/protocol/catalogue.hpp"
@@ -60,15 +61,12 @@ std::vector<BrokerId> needed_replicas(const Analyzer& analyzer, const Move& move
   const Instant middle = move.begin.at + (std::min(move.end, analyzer.facts.end.at) - move.begin.at) / 2;
   const PartitionRegistration* partition = analyzer.index.registration(move.partition, middle);
   if (partition == nullptr) return {};
-  const auto is_in = [](const std::vector<BrokerId>& brokers, BrokerId id) {
-    return std::count(brokers.begin(), brokers.end(), id) > 0;
-  };
   const bool copied =
-      std::all_of(move.adding.begin(), move.adding.end(), [&](BrokerId id) { return is_in(partition->isr, id); });
+      std::all_of(move.adding.begin(), move.adding.end(), [&](BrokerId id) { return has_element(partition->isr, id); });
   if (partition->leader.known() && !copied) return {partition->leader};
   std::vector<BrokerId> needed = partition->replicas;
   std::erase_if(needed, [&](BrokerId id) {
-    return is_in(move.adding, id) || (partition->leader.known() && is_in(partition->removing, id));
+    return has_element(move.adding, id) || (partition->leader.known() && has_element(partition->removing, id));
   });
   return needed;
 }

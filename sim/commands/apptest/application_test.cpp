@@ -6,6 +6,7 @@
 #include <ostream>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "sim/commands/apptest/command_words.hpp"
 #include "sim/commands/apptest/cures.hpp"
 #include "sim/commands/apptest/outputs.hpp"
@@ -70,9 +71,7 @@ bool has_stalled_in_library(const ScheduleResult& result) {
 
 bool took_effect(const Schedule& schedule, const Observed& run, const Baseline& baseline) {
   constexpr double kLastResponse = 0.03;  // in seconds; the work from before the fault still arrives
-  if (run.has_idle_entry ||
-      std::count(run.failed_expectations.begin(), run.failed_expectations.end(), schedule.took_effect) > 0)
-    return false;
+  if (run.has_idle_entry || has_element(run.failed_expectations, schedule.took_effect)) return false;
   const auto rebalances = [&](const Observed& in) { return in.of_groups(*in.find(kWorkerName), "rebalances"); };
   // This fault waits for a heartbeat.
   if (schedule.kind == "graceful-rebalance" && rebalances(run) <= rebalances(baseline.first)) return false;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/invariant.hpp"
+#include "core/base/lookup.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/common/text/number_format.hpp"
 
@@ -135,9 +136,7 @@ std::string_view Message::id() const { return template_ == nullptr ? "" : templa
 bool Message::lists(std::string_view name) const { return template_ != nullptr && template_->lists(name); }
 
 const MessageArgument* Message::find(std::string_view name) const {
-  for (const MessageArgument& argument : arguments_)
-    if (argument.name == name) return &argument;
-  return nullptr;
+  return find_element(arguments_, [&](const MessageArgument& argument) { return argument.name == name; });
 }
 
 std::vector<Message> Message::parts() const {

@@ -1,6 +1,7 @@
 // Records partition changes, leaders, and the offsets that replicas lose.
 #include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "sim/record/recorder/fact_state.hpp"
 #include "sim/run/check/divergence.hpp"
 
@@ -60,9 +61,7 @@ void FactState::on(HostIndex /*origin*/, const PartitionChanged& note) {
       fact.min_isr = leader->effective_min_isr();
   for (const BrokerId member : note.after.isr) {
     const core::Log* log = view().log(note.partition, member);
-    if (log == nullptr || member == note.after.leader ||
-        std::count(note.before.isr.begin(), note.before.isr.end(), member) > 0)
-      continue;
+    if (log == nullptr || member == note.after.leader || has_element(note.before.isr, member)) continue;
     fact.joined = member;
     fact.joined_log_end = log->log_end();
   }
@@ -73,8 +72,7 @@ void FactState::on(HostIndex /*origin*/, const PartitionChanged& note) {
   if (decision_of(controller_decision_) == Decision::isr_altered) {
     const std::vector<BrokerId>& isr = note.after.isr;
     for (const std::size_t id : std::exchange(state->lagged[host_of(note.before.leader)], {}))
-      if (isr.size() < note.before.isr.size() &&
-          std::find(isr.begin(), isr.end(), facts_.decisions[id].decided.broker) == isr.end())
+      if (isr.size() < note.before.isr.size() && !has_element(isr, facts_.decisions[id].decided.broker))
         fact.decisions.push_back(id);
   }
   if (fact.decisions.empty() && controller_decision_) fact.decisions.push_back(*controller_decision_);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/has_element.hpp"
 #include "core/base/id_map.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/record/facts/facts.hpp"
@@ -138,9 +139,7 @@ void GroupTracker::on(const World& world, HostIndex member, const PartitionsRevo
   std::vector<TopicPartition> remaining;
   for (const Assignment& assignment : group->owners)
     if (assignment.member == member) remaining = assignment.partitions;
-  std::erase_if(remaining, [&note](TopicPartition tp) {
-    return std::find(note.partitions.begin(), note.partitions.end(), tp) != note.partitions.end();
-  });
+  std::erase_if(remaining, [&note](TopicPartition tp) { return has_element(note.partitions, tp); });
   group->owners.push_back({world.now(), member, std::move(remaining)});
 }
 
@@ -151,7 +150,7 @@ void GroupTracker::on(const World& world, HostIndex member, const PositionSet& n
   std::vector<TopicPartition> owned;
   for (const Assignment& assignment : group->owners)
     if (assignment.member == member) owned = assignment.partitions;
-  if (std::find(owned.begin(), owned.end(), note.partition) != owned.end()) return;
+  if (has_element(owned, note.partition)) return;
   owned.push_back(note.partition);
   group->owners.push_back({world.now(), member, std::move(owned)});
 }

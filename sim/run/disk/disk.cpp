@@ -4,6 +4,7 @@
 
 #include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/lookup.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -56,9 +57,6 @@ void Disk::deleted(TopicPartition tp) {
   marks_.erase(tp);
 }
 
-Disk::Point Disk::durable_end(TopicPartition tp) const {
-  const auto found = durable_.find(tp);
-  return found == durable_.end() ? Point{} : found->second;
-}
+Disk::Point Disk::durable_end(TopicPartition tp) const { return value_or(durable_, tp, Point{}); }
 
 }  // namespace kafkasim::sim

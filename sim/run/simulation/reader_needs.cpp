@@ -9,6 +9,7 @@
 #include <string>
 #include <type_traits>
 
+#include "core/base/has_element.hpp"
 #include "core/broker/share/share_views.hpp"
 #include "core/group/coordinator.hpp"
 #include "sim/run/history/share_history.hpp"
@@ -100,8 +101,7 @@ std::set<std::string> subscribed_later(const Scenario& scenario) {
 bool reads(const World& world, const GroupSpec& group, TopicPartition tp, const std::set<std::string>& later_topics) {
   const std::string& topic = world.plan->names->topic(tp.topic);
   if (group.assign.empty() && may_read(group, topic)) return true;
-  return later_topics.contains(topic) ||
-         std::find(group.topics.begin(), group.topics.end(), topic) != group.topics.end() ||
+  return later_topics.contains(topic) || has_element(group.topics, topic) ||
          std::any_of(group.assign.begin(), group.assign.end(), [&](const AssignedPartition& assigned) {
            return assigned.topic == topic && assigned.partition == tp.partition;
          });
@@ -130,8 +130,7 @@ bool is_on_all_replicas(const View& view, TopicPartition tp) {
   return std::all_of(leader->replicas().begin(), leader->replicas().end(), [&](BrokerId broker) {
     const core::Partition* replica = view.replica(tp, broker);
     return replica != nullptr && replica->log().log_end() >= leader->high_watermark() &&
-           replica->leader_epoch() == leader->leader_epoch() &&
-           std::find(leader->isr().begin(), leader->isr().end(), broker) != leader->isr().end();
+           replica->leader_epoch() == leader->leader_epoch() && has_element(leader->isr(), broker);
   });
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/lookup.hpp"
 #include "core/client/librdkafka_producer/partitioner.hpp"
 #include "core/protocol/record_size.hpp"
 #include "sim/run/workload/producer_steps.hpp"
@@ -23,10 +24,7 @@ std::int32_t record_bytes(std::int64_t key, std::int64_t value, std::int64_t hea
   return static_cast<std::int32_t>(std::min<std::int64_t>(varint_bytes(body) + body, kLargest));
 }
 
-const GivenText* given_of(const ProducerDriver& driver, std::int64_t index) {
-  const auto found = driver.given.find(index);
-  return found == driver.given.end() ? nullptr : &found->second;
-}
+const GivenText* given_of(const ProducerDriver& driver, std::int64_t index) { return find_value(driver.given, index); }
 
 std::int64_t size_of(const std::optional<std::string>& text) {
   return text ? static_cast<std::int64_t>(text->size()) : -1;

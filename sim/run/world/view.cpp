@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/lookup.hpp"
 #include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
 #include "core/transaction/coordinator.hpp"
@@ -175,9 +176,7 @@ const Host* View::broker_host(BrokerId id) const {
   if (likely < world_->hosts.size())
     if (const Host& host = world_->hosts[likely]; host.role == Role::broker && host.node == id) [[likely]]
       return &host;
-  for (const Host& host : world_->hosts)
-    if (host.role == Role::broker && host.node == id) return &host;
-  return nullptr;
+  return find_element(world_->hosts, [&](const Host& host) { return host.role == Role::broker && host.node == id; });
 }
 
 namespace {

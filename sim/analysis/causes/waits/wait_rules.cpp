@@ -1,5 +1,6 @@
 #include "sim/analysis/causes/waits/wait_rules.hpp"
 
+#include "core/base/lookup.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/waits/chain_facts.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -88,9 +89,7 @@ Cause cause_of_busy_member(const ChainFacts& chain) {
 }  // namespace
 
 const WaitRule* wait_rule(WaitKind kind) {
-  for (const WaitRule& rule : kWaitRules)
-    if (rule.kind == kind) return &rule;
-  return nullptr;
+  return find_element(kWaitRules, [&](const WaitRule& rule) { return rule.kind == kind; });
 }
 
 Cause control_cause(WaitKind kind) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/base/has_element.hpp"
+#include "core/base/lookup.hpp"
 #include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/world/quota_state.hpp"
 
@@ -28,8 +29,7 @@ const core::NetworkClient::Connection* client_side(const Host& host, ChannelId c
     if (!network->owns(channel)) network = &consumer->network(core::consumer::Link::coordinator);
   }
   if (network == nullptr) return nullptr;
-  const auto found = network->connections().find(network->node_of(channel));
-  return found == network->connections().end() ? nullptr : &found->second;
+  return find_value(network->connections(), network->node_of(channel));
 }
 
 Duration request_timeout_of(const Host& host, ChannelId channel) {
@@ -121,8 +121,7 @@ const Envelope* WaitReader::oldest_envelope(ConnectionId id) {
           oldest == nullptr ||
           std::pair{envelope->to_server, envelope->sequence} < std::pair{oldest->to_server, oldest->sequence})
         oldest = envelope;
-  const auto found = oldest_envelopes_.find(id);
-  return found == oldest_envelopes_.end() ? nullptr : found->second;
+  return value_or(oldest_envelopes_, id, nullptr);
 }
 
 std::optional<Wait> WaitReader::throttle(const Wait& request, Duration ago) const {
