@@ -1,7 +1,6 @@
 // The controller on top of a voter: it replays the committed log, and is active while the voter leads (R3.8, R3.9).
 #include <utility>
 
-#include "core/base/invariant.hpp"
 #include "core/controller/controller.hpp"
 #include "core/raft/voter.hpp"
 

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "core/protocol/group_records.hpp"
 #include "core/protocol/notes.hpp"
 
 namespace kafkasim::core {

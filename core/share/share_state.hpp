@@ -4,7 +4,6 @@
 #include <map>
 #include <optional>
 
-#include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/protocol/share_messages.hpp"
 

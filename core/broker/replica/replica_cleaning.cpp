@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/invariant.hpp"
 #include "core/broker/replica/replica_manager.hpp"
 
 namespace kafkasim::core {

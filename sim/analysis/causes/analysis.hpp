@@ -2,7 +2,6 @@
 #pragma once
 
 #include "sim/analysis/causes/fact_index.hpp"
-#include "sim/record/result/finding.hpp"
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {

@@ -1,7 +1,6 @@
 // Reads the output that the user's processes and `serve` itself have left in a run.
 #pragma once
 
-#include <filesystem>
 #include <string>
 #include <vector>
 

@@ -1,14 +1,11 @@
 // The actual state of a run at one time, next to what each broker and client believes.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
-#include "core/protocol/notes.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/record/result/problem.hpp"
 #include "sim/run/world/observer.hpp"

@@ -2,7 +2,6 @@
 // cause.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "sim/commands/whatif/config_change.hpp"

@@ -1,7 +1,6 @@
 // Builds the HTML report, a single file that works offline, from the data of one or more runs.
 #pragma once
 
-#include <filesystem>
 #include <functional>
 #include <optional>
 #include <string>

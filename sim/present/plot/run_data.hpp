@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "sim/common/util/json_value.hpp"
-#include "sim/present/plot/columns.hpp"
 #include "sim/present/plot/flow/flow_data.hpp"
 #include "sim/present/plot/layout.hpp"
 #include "sim/present/plot/marks.hpp"

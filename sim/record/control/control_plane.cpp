@@ -1,7 +1,5 @@
 #include "sim/record/control/control_plane.hpp"
 
-#include <algorithm>
-
 #include "core/zookeeper/channels.hpp"
 #include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/controller_history.hpp"

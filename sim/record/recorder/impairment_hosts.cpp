@@ -7,7 +7,6 @@
 #include "sim/record/recorder/impairment_tracker.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/world/traffic.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"

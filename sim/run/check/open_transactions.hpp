@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <vector>
 
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"

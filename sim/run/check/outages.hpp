@@ -2,7 +2,6 @@
 // functions also count the records that are still in a producer's buffer.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <vector>
 

@@ -8,7 +8,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"

@@ -1,7 +1,6 @@
 // The connections of real clients, as the hosts of Role::outside run them. sim/serve/gateway implements this.
 #pragma once
 
-#include <cstdint>
 #include <string>
 
 #include "core/base/client_quota.hpp"

@@ -3,7 +3,6 @@
 #include <boost/container/small_vector.hpp>
 #include <deque>
 #include <optional>
-#include <utility>
 #include <vector>
 
 #include "core/base/invariant.hpp"

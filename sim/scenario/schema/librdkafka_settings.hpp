@@ -1,7 +1,6 @@
 // librdkafka's settings: their names and aliases, their equivalents in the Java client, and the rules between them.
 #pragma once
 
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>

@@ -3,8 +3,6 @@
 
 #include <memory>
 #include <set>
-#include <string>
-#include <vector>
 
 #include "core/protocol/record_key.hpp"
 #include "sim/run/history/deliveries/outside_groups.hpp"

@@ -1,7 +1,6 @@
 // The users and the certificates of a served run, and the files and variables that tell its clients about them.
 #pragma once
 
-#include <filesystem>
 #include <map>
 #include <memory>
 #include <optional>

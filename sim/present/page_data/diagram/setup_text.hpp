@@ -1,7 +1,6 @@
 // Describes the set-up of a run for its first step.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "sim/common/text/message.hpp"

@@ -1,7 +1,6 @@
 // Records the trails of single records.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
