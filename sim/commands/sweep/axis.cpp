@@ -184,7 +184,7 @@ SweepAxis read_axis(const std::string& path, const Node& values, const Place& pl
 Node option_values(std::string_view text) {
   Diagnostics problems;
   if (Node list = parse_yaml("", text, problems); list.is_list() && !problems.has_errors()) return list;
-  return scalar_node(text);
+  return scalar_node(std::string{text});
 }
 
 }  // namespace kafkasim::sim
