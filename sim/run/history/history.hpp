@@ -412,6 +412,8 @@ class History {
   void process_frozen(HostIndex who, bool frozen, Instant now);
   /// A network fault has stopped the owner. The pause lasts until it consumes again, or the partition is assigned.
   void unreachable(HostIndex member, TopicPartition tp, Instant since);
+  /// The owner is reachable again and has nothing to fetch, which ends such a pause too.
+  void reachable(HostIndex member, TopicPartition tp, Instant now);
   /// The member was processing records of the partition until this time. No pause of the partition begins earlier.
   void worked_on(HostIndex member, TopicPartition tp, Instant until);
   /// Call it before the producer sends a record. ProducerHistory describes the values.

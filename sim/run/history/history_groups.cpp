@@ -243,6 +243,10 @@ void History::unreachable(HostIndex member, TopicPartition tp, Instant since) {
   begin = std::min(begin, since);
 }
 
+void History::reachable(HostIndex member, TopicPartition tp, Instant now) {
+  end_unreachable(*group_of(member), tp, now);
+}
+
 void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {
   GroupHistory* group = group_of(who);
   if (group == nullptr) return;

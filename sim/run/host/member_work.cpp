@@ -23,6 +23,15 @@ bool separates(const EntryState& fault, HostIndex host, const Host* other) {
   return false;
 }
 
+// Whether the records at the member's position wait for the high watermark, or for an open transaction.
+bool has_read_all(const View& view, const GroupHistory& group, HostIndex member, TopicPartition tp) {
+  const core::Partition* replica = view.leader_replica(tp);
+  if (replica == nullptr) return false;
+  const bool reads_committed = group.read_committed_members.contains(member);
+  return view.host(member).consumer()->position(tp) ==
+         (reads_committed ? replica->last_stable_offset() : replica->high_watermark());
+}
+
 }  // namespace
 
 Instant last_work(const View& view, const GroupHistory& group, TopicPartition tp) {
@@ -67,13 +76,11 @@ std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostInd
   const Instant now = view.now();
   std::vector<Rebalance::Pause> pauses;
   for (const TopicPartition tp : group.owned.at(member)) {
-    const core::Partition* replica = view.leader_replica(tp);
     const Host* leader = leader_host(view, tp);
     if (group.last_owner.at(tp) != member || consumer == nullptr || !group.gap_by_partition.contains(tp)) continue;
     if (const auto* state = consumer->subscriptions().find(tp); state != nullptr && state->paused) continue;
-    // The owner works if the leader is the isolated one, or if the records wait for the high watermark.
-    if (leader == nullptr || separates(fault, leader->index, controller) ||
-        (replica != nullptr && replica->high_watermark() == consumer->position(tp)))
+    // The owner works if the leader is the isolated one, or if the records are not readable yet.
+    if (leader == nullptr || separates(fault, leader->index, controller) || has_read_all(view, group, member, tp))
       continue;
     const auto is_cut = [&](const EntryState& entry) { return separates(entry, member, leader); };
     const std::vector<EntryState>& entries = view.timeline().entries;
@@ -90,6 +97,21 @@ std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostInd
 void report_unreachable(World& world, HostIndex member, const EntryState& fault) {
   for (const Rebalance::Pause& pause : pauses_while_unreachable(View{world}, member, fault))
     world.history.unreachable(member, pause.partition, pause.begin);
+}
+
+void report_response(World& world, HostIndex member) {
+  const View view{world};
+  const ConsumerDriver* driver = view.consumer_driver(member);
+  if (driver == nullptr) return;
+  const GroupHistory& group = view.history().group(GroupId{static_cast<std::int32_t>(driver->group)});
+  if (group.ownerless_since.empty() || !group.owned.contains(member) || view.host(member).consumer() == nullptr) return;
+  for (const TopicPartition tp : group.owned.at(member)) {
+    if (!group.ownerless_since.contains(tp)) continue;
+    const Host* leader = leader_host(view, tp);
+    if (leader == nullptr || !leader->up() || leader->frozen || !view.topology().reachable(leader->index, member) ||
+        has_read_all(view, group, member, tp))
+      world.history.reachable(member, tp, view.now());
+  }
 }
 
 void report_unreachable(World& world, HostIndex member) {

@@ -26,5 +26,7 @@ std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostInd
 void report_unreachable(World& world, HostIndex member, const EntryState& fault);
 /// Reports the pauses of all faults, before the member gives up partitions or its process ends.
 void report_unreachable(World& world, HostIndex member);
+/// The member has a response. Its pause ends on each partition whose records now wait for something else.
+void report_response(World& world, HostIndex member);
 
 }  // namespace kafkasim::sim

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/run/host/codec_costs.hpp"
+#include "sim/run/host/member_work.hpp"
 #include "sim/run/host/outside_clients.hpp"
 #include "sim/run/host/quotas.hpp"
 #include "sim/run/host/runtime.hpp"
@@ -212,6 +213,7 @@ void on_handled(World& world, Host& host, std::uint32_t handle) {
   if (host.role == Role::producer) return answer_producer(world, host, handle, envelope);
   if (host.role == Role::outside) [[unlikely]]
     return world.outside->on_response(world, on.channel, envelopes.take(handle).correlation);
+  if (host.role == Role::consumer) report_response(world, host.index);
   call_process(world, host, [&](auto& program, Turn& turn) {
     program.on_response(on.channel, envelope.correlation, get<Response>(std::move(envelope.body)), turn);
     envelopes.drop(handle);  // before a request takes its place
