@@ -143,17 +143,17 @@ TEST_CASE("a broker that holds up the records of a partition is no cause of its 
 
 TEST_CASE("a frozen instance has its own outage, and its open transaction stops a group", "[causes]") {
   const Result result = run_with(
-      "topics: { t: { partitions: 4 }, out: { partitions: 2 } }\n"
-      "producers: { p: { topic: t, rate: 60/s, key: uniform(100) } }\n"
-      "pipelines: { etl: { from: t, to: out, instances: 2, delivery: transactional, process: 3ms,\n"
+      "pipelines: { etl: { from: raw, to: clean, instances: 2, delivery: transactional, process: 3ms,\n"
       "                    config: { session.timeout.ms: 10000 } } }\n"
-      "consumers: { g: { topics: [out], config: { isolation.level: read_committed } } }\n"
+      "topics: { raw: { partitions: 4 }, clean: { partitions: 2 } }\n"
+      "producers: { ingest: { topic: raw, rate: 60/s, key: uniform(100) } }\n"
+      "consumers: { sink: { topics: [clean], config: { isolation.level: read_committed } } }\n"
       "timeline: [{ at: 15s, freeze: etl/1, for: 20s }]")[0];
   std::string outage_of;
   bool names_transaction = false;
   for (const Problem& problem : result.problems) {
     if (problem.figure == Figure::outage) outage_of = problem.statement.find("client")->messages.front().text();
-    if (problem.client == "g" && !problem.is_consequence)
+    if (problem.client == "sink" && !problem.is_consequence)
       names_transaction = names_transaction || problem.parts.at(0).causes.at(0).id == Cause::open_transaction;
   }
   CHECK(outage_of.ends_with("etl/1"));
