@@ -186,7 +186,10 @@ class FixSearch {
     for (const RunId id : all_runs(seeds_))
       for (std::size_t goal = 0; goal < design_.goals.size(); ++goal) {
         const ReviewGoal& judged = design_.goals[goal];
-        const FigureValue* time = judged_figure(judged, result(changes_, id).outcome.figures, {});
+        const std::vector<FigureValue>& figures = result(changes_, id).outcome.figures;
+        const FigureValue* time = judged_figure(judged, figures, {});
+        if (time != nullptr && design_.faults[id.fault].has_steps())
+          time = highest_value(figures, Figure::step_recovery);
         if (time != nullptr && Duration{time->amount} > kRecoveryGoal / 2 &&
             judged.applies_to(design_.faults[id.fault]) && !is_given_up(id.fault, goal))
           slow_rows.insert(id.fault);

@@ -54,19 +54,22 @@ std::vector<const ReviewGoal*> failed_goals(const DesignReview& review, const Re
   return goals;
 }
 
-// The longest step of a row that takes longer than the default goal only because its fault has several steps, or null.
-const FigureValue* step_within_goal(const std::vector<FigureValue>& figures) {
+// The longest step, if the goals judge that and not the whole recovery. That is so for a rolling restart, and for a row
+// that takes longer than the default goal only because its fault has several steps.
+const FigureValue* judged_step(const ReviewFault& fault, const std::vector<FigureValue>& figures) {
   const FigureValue *whole = highest_value(figures, Figure::recovery),
                     *step = highest_value(figures, Figure::step_recovery);
-  const bool is_within = step != nullptr && Duration{step->amount} <= kRecoveryGoal;
-  return is_within && whole != nullptr && Duration{whole->amount} > kRecoveryGoal ? step : nullptr;
+  if (whole == nullptr || step == nullptr || step->amount >= whole->amount) return nullptr;
+  const bool exceeds_by_steps = Duration{step->amount} <= kRecoveryGoal && Duration{whole->amount} > kRecoveryGoal;
+  return fault.has_steps() || exceeds_by_steps ? step : nullptr;
 }
 
-DesignCell recovery_cell(const std::vector<FigureValue>& figures, const ReviewGoal* failed_goal) {
+DesignCell recovery_cell(const ReviewFault& fault, const std::vector<FigureValue>& figures,
+                         const ReviewGoal* failed_goal) {
   const FigureValue* recovery = highest_value(figures, Figure::recovery);
   if (recovery == nullptr || (Duration{recovery->amount} < kShortestShownWait && failed_goal == nullptr))
     return {DesignCell::Kind::plain, "no delay"};
-  if (const FigureValue* step = step_within_goal(figures); step != nullptr && failed_goal == nullptr)
+  if (const FigureValue* step = judged_step(fault, figures); step != nullptr && failed_goal == nullptr)
     return {DesignCell::Kind::recovered, wait_text(*step) + " per step" + client_suffix(figures, *step), "",
             Duration{step->amount}};
   DesignCell cell{failed_goal != nullptr ? DesignCell::Kind::late : DesignCell::Kind::recovered,
@@ -102,10 +105,10 @@ std::string figure_cell(const ReviewFault& fault, const ReviewRow& row, Figure f
   const bool is_time = row_of(figure).is_time();
   if (value == nullptr || (is_time && Duration{value->amount} < kShortestShownWait)) return "-";
   std::string text = is_time ? wait_text(*value) : amount_text(figure, value->amount);
-  if (const FigureValue* step = step_within_goal(figures);
+  if (const FigureValue* step = judged_step(fault, figures);
       step != nullptr && figure == Figure::recovery && !fault.is_double)
-    text += ", " + wait_text(*step) + " per step";
-  return (fault.is_double && figure == Figure::recovery ? "(" + text + ")" : text) + client_suffix(figures, *value);
+    text = (fault.has_steps() ? "" : text + ", ") + wait_text(*step) + " per step";
+  return (fault.is_double && is_time ? "(" + text + ")" : text) + client_suffix(figures, *value);
 }
 
 DesignCell design_cell(const DesignReview& review, std::size_t fault) {
@@ -124,7 +127,7 @@ DesignCell design_cell(const DesignReview& review, std::size_t fault) {
   const bool is_double = review.design.faults[fault].is_double;
   if (late == failed.end() && !failed.empty()) return {DesignCell::Kind::late, "fails a goal", failed.front()->label};
   if (is_double && failed.empty()) return {DesignCell::Kind::plain, harm == nullptr ? "no harm" : harm_cell(row)};
-  DesignCell cell = recovery_cell(figures, late == failed.end() ? nullptr : *late);
+  DesignCell cell = recovery_cell(review.design.faults[fault], figures, late == failed.end() ? nullptr : *late);
   if (harm != nullptr) cell.note = harm_cell(row);
   return cell;
 }

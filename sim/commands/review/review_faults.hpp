@@ -28,6 +28,11 @@ struct ReviewFault {
   bool is_removed = false;  // by `null` under `review.faults`
   Node timeline{};
   Place place{};  // of an own fault
+
+  /// Whether it is a standard fault that restarts its targets one at a time.
+  bool has_steps() const {
+    return kind == Kind::standard && !timeline.items.empty() && timeline.items.front().find("one_by_one") != nullptr;
+  }
 };
 
 /// The content of scenarios/standard-faults.yml.

@@ -37,6 +37,13 @@ bool is_judged_under(const Node& condition, const ReviewFault& fault) {
   return fault.kind != ReviewFault::Kind::none || !is_recovery_time(figure);
 }
 
+// A rolling restart lasts as long as its steps, so a bound on the recovery applies to each step, as the default does.
+Node for_each_step(Node condition) {
+  constexpr std::string_view kWhole = "recovery(";
+  if (condition.is_text() && condition.text.starts_with(kWhole)) condition.text.insert(0, "step_");
+  return condition;
+}
+
 class GoalReader {
  public:
   GoalReader(std::span<const ReviewFault> faults, const Scenario& scenario, Diagnostics& diagnostics)
@@ -101,7 +108,7 @@ std::vector<Node> ReviewGoal::conditions_under(const ReviewFault& fault) const {
   std::vector<Node> conditions;
   for (const Item& item : items)
     if (item.fault.empty() ? is_judged_under(item.condition, fault) : item.fault == fault.name)
-      conditions.push_back(item.condition);
+      conditions.push_back(item.fault.empty() && fault.has_steps() ? for_each_step(item.condition) : item.condition);
   return conditions;
 }
 

@@ -155,8 +155,9 @@ std::string review_markdown(const Review& review, const std::optional<ReviewFix>
                             const std::string& picture) {
   std::string text = "# " + escaped_for_markdown(review_title(review)) + "\n\n";
   text += escaped_for_markdown("A simulation by " + program_name() + " (" + review_method(review) + ").") +
-          " Recovery is the time from the begin of a fault until the clients have caught up. A wait below 1 s is a "
-          "dash, and a time in parentheses is not judged.\n\n";
+          " Recovery is the time from the start of a fault until the clients have caught up. A rolling restart is "
+          "judged per step. A wait below 1 s is a dash. The times of a double fault are in parentheses, and are not "
+          "judged. A record that is processed again fails no default goal, so the consumers must tolerate it.\n\n";
   if (!picture.empty()) text += "![The table as a picture](" + link_target(picture) + ")\n\n";
   text += markdown_designs(review);
   if (review.designs.size() > 1) text += markdown_comparison(review);

@@ -176,7 +176,7 @@ std::string fix_text(const ReviewFix& fix, std::size_t columns) {
 
 }  // namespace
 
-std::string review_text(const Review& review, const std::optional<ReviewFix>& fix, const TextOptions& options) {
+std::string review_text(const Review& review, const TextOptions& options) {
   const Style style{options.coloured};
   std::string text = style(Colour::bold, printable_line(review_title(review))) + "  " +
                      style(Colour::dim, "(" + printable_line(review_method(review)) + ")") + "\n\n";
@@ -186,7 +186,11 @@ std::string review_text(const Review& review, const std::optional<ReviewFix>& fi
   text += notes_text("Does not apply", omission_notes(review, RowVerdict::not_applicable), options.columns);
   text += notes_text("Assumed in all rows but the scenario's own run", review.designs.front().design.assumptions,
                      options.columns);
-  if (fix) text += fix_text(*fix, options.columns);
+  return text;
+}
+
+std::string review_ending(const std::optional<ReviewFix>& fix, const TextOptions& options) {
+  const std::string text = fix ? fix_text(*fix, options.columns) : "";
   return options.next.empty() ? text : text + "\n" + commands_text({"summary.next"}, options.next, options);
 }
 

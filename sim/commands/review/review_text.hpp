@@ -8,9 +8,11 @@
 
 namespace kafkasim::sim {
 
-/// The table of the finished rows, the goals, the rows that were not tested, the fix if there is one, and the commands
-/// of `options`.
-std::string review_text(const Review& review, const std::optional<ReviewFix>& fix, const TextOptions& options);
+/// The table of the finished rows, the goals, and the rows that were not tested.
+std::string review_text(const Review& review, const TextOptions& options);
+
+/// What follows that text: the fix if there is one, and the commands of `options`.
+std::string review_ending(const std::optional<ReviewFix>& fix, const TextOptions& options);
 
 /// The arguments that select the worst failed run, such as " --fault last-copy --seed 2". It is empty if none fails.
 std::string worst_run_options(const Review& review);

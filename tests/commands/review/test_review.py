@@ -290,3 +290,26 @@ def test_an_interrupt_prints_the_finished_rows(folder):
         child.send_signal(signal.SIGINT)
         verdicts = {name: row["verdict"] for name, row in rows(json.loads(child.communicate()[0])).items()}
     assert (child.returncode, verdicts["none"], verdicts["endless"]) == (130, "pass", "pending")
+
+
+@pytest.mark.parametrize(("goal", "verdict"), [
+    ("recovery(billing) < 10s", "pass"),
+    ("recovery(billing) < 500ms", "fail"),
+    ('{ deploy: "recovery(billing) < 10s" }', "fail"),
+])
+def test_a_rolling_restart_meets_a_recovery_goal_per_step(folder, goal, verdict):
+    text = SAFE + f"review:\n  goals: {{ recovery: {goal} }}\n"
+    row = rows(folder.review("members=6", "partitions=6", only=["deploy"], text=text))["deploy"]
+    assert max(figure(run, "recovery", "billing") for run in row["runs"]) > 10
+    assert 0.5 < max(figure(run, "step_recovery", "billing") for run in row["runs"]) < 10
+    assert row["verdict"] == verdict
+
+
+def test_the_table_is_printed_before_the_search_for_changes(folder):
+    (folder.path / "s.yaml").write_text(SAFE.replace("min.insync.replicas: 2", "min.insync.replicas: 1"))
+    with subprocess.Popen(["kafkasim", "review", "s.yaml", "--fix", "--jobs", "1"], cwd=folder.path, text=True,
+                          stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as child:
+        next(line for line in child.stdout if line.startswith("FAIL"))
+        child.send_signal(signal.SIGINT)
+        rest = child.stdout.read()
+    assert (child.returncode, "min.insync.replicas=2" in rest) == (130, False)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <ostream>
 
 #include "sim/commands/cli/installed_files.hpp"
@@ -89,20 +90,20 @@ class ReviewCommand {
       require_room_for_designs(*review);
     }
     try {
-      Progress progress{terminal_};
-      const ProgressLine line{progress};
-      const JudgeHost host = host_with_progress(options_.jobs, progress);
-      run_review(*review, {options_.seeds}, host);
-      if (options_.fix) add_fix(*review, host);
+      with_progress([&](const JudgeHost& host) { run_review(*review, {options_.seeds}, host); });
+      terminal_.err << review_warning_lines(*review);
+      print_rows(*review);  // the search can take many times as long as the review
+      if (options_.fix) with_progress([&](const JudgeHost& host) { add_fix(*review, host); });
     } catch (const RunStopped& stopped) {
       if (review->designs.front().rows.front().runs.empty()) throw;
       const WritingResults writing;
-      print(*review, false);
-      throw RunStopped{stopped.reason(), std::string{stopped.what()} + (*stopped.what() == '\0' ? "" : "\n  ") +
-                                             "the output has only the finished rows, and no file was written"};
+      const char* state = has_rows_ ? "the search for changes has not finished, and no file was written"
+                                    : "the output has only the finished rows, and no file was written";
+      if (!has_rows_) print_rows(*review);
+      print_ending(*review, false);
+      throw RunStopped{stopped.reason(), std::string{stopped.what()} + (*stopped.what() == '\0' ? "" : "\n  ") + state};
     }
-    terminal_.err << review_warning_lines(*review);
-    print(*review, true);
+    print_ending(*review, true);
     if (table_.is_requested() && !table_.is_printed()) write_table(*review);
     if (picture_) picture_->write(review_chart(*review), terminal_);
     return review->has(RowVerdict::failed)       ? exit_code::fails
@@ -150,7 +151,23 @@ class ReviewCommand {
     return {{own_line(review) + " --table review.md -o review.png"}};
   }
 
-  void print(const Review& review, bool is_complete) const {
+  void with_progress(const std::function<void(const JudgeHost&)>& work) const {
+    Progress progress{terminal_};
+    const ProgressLine line{progress};
+    work(host_with_progress(options_.jobs, progress));
+  }
+
+  TextOptions text_options(std::vector<SuggestedCommand> next) const {
+    return {terminal_.out_colours, static_cast<std::size_t>(terminal_.columns), std::move(next)};
+  }
+
+  // JSON and a printed table are one document, which print_ending() writes.
+  void print_rows(const Review& review) {
+    has_rows_ = true;
+    if (!options_.json && !table_.is_printed()) terminal_.out << review_text(review, text_options({})) << std::flush;
+  }
+
+  void print_ending(const Review& review, bool is_complete) const {
     if (options_.json) {
       JsonWriter json;
       write_review(json, review, fix_);
@@ -158,9 +175,8 @@ class ReviewCommand {
     } else if (table_.is_printed()) {
       write_table(review);
     } else {
-      terminal_.out << review_text(review, fix_,
-                                   {terminal_.out_colours, static_cast<std::size_t>(terminal_.columns),
-                                    is_complete ? next_commands(review) : std::vector<SuggestedCommand>{}});
+      terminal_.out << review_ending(
+          fix_, text_options(is_complete ? next_commands(review) : std::vector<SuggestedCommand>{}));
     }
     terminal_.out.flush();
   }
@@ -180,6 +196,7 @@ class ReviewCommand {
   TableOutput table_;
   std::optional<PictureFile> picture_;
   std::optional<ReviewFix> fix_;
+  bool has_rows_ = false;  // print_rows() was called
 };
 
 }  // namespace
