@@ -250,10 +250,16 @@ class Compiler {
     if (auto doubtful = find_ambiguous_percentage(from, made)) warnings_.push_back(std::move(*doubtful));
     bool asks = false;
     each_name(made, false, [&asks](const Term&, bool) { asks = true; });
-    if (!asks)
-      reject(from.left.column,
-             "the condition contains no metric, so its result never changes; a metric needs parentheses, such as "
-             "lag(billing)");
+    if (!asks) {
+      constexpr const char* kConstant =
+          "the condition contains no metric, so its result never changes; a metric needs parentheses, such as "
+          "lag(billing)";
+      // A word is a misspelled metric. Numbers alone are deliberate, as in the fixed answer of a question.
+      if (from.left.value.kind == Value::Kind::word || from.right.value.kind == Value::Kind::word)
+        reject(from.left.column, kConstant);
+      else
+        warnings_.push_back({from.left.column, kConstant});
+    }
     if (asks && watched && !varies(made.left))
       throw Mistake{{from.left.column,
                      "'unchanged after' needs a state or a counter on the left; this side has one value for the "
