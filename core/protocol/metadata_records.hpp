@@ -1,6 +1,8 @@
 // Records of the cluster metadata log, as the active controller commits them and brokers replay them (R3.34).
 #pragma once
 
+#include <cstddef>
+#include <iterator>
 #include <string>
 #include <vector>
 
@@ -29,6 +31,9 @@ struct PartitionRegistration {
   std::vector<BrokerId> removing{};  // ... and takes these away once the others are in sync
 
   bool is_reassigning() const { return !adding.empty() || !removing.empty(); }
+  /// The replicas that a reassignment adds do not count (OngoingReassignmentState.replicationFactor).
+  std::ptrdiff_t replication_factor() const { return std::ssize(replicas) - std::ssize(adding); }
+  bool is_under_replicated() const { return std::ssize(isr) < replication_factor(); }
   friend bool operator==(const PartitionRegistration&, const PartitionRegistration&) = default;
   FIELDS(replicas, isr, elr, last_known_elr, leader, leader_epoch, partition_epoch, recovering, adding, removing)
 };

@@ -5,7 +5,6 @@
 #include "core/base/dense_map.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/run/history/replication_factor.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
 
@@ -26,7 +25,7 @@ int level_with(const View& view, TopicPartition tp, Available available) {
     return follows == leads || (view.topology().reachable(follows, leads) && view.topology().reachable(leads, follows));
   });
   if (in_sync < view.metadata().effective_min_isr(tp.topic)) return 1;
-  return in_sync < replication_factor_of(*registration) ? 2 : 3;
+  return in_sync < registration->replication_factor() ? 2 : 3;
 }
 
 }  // namespace

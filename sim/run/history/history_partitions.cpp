@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "sim/run/history/history.hpp"
-#include "sim/run/history/replication_factor.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -92,7 +91,7 @@ void History::on(HostIndex, const PartitionChanged& note, Instant now) {
   if (lacks_any(before.isr, after.isr) && !created) ++partition.isr_expands;
 
   const auto min_isr = min_isr_.find(note.partition.topic);  // follow_min_isr() adds a new topic at the same instant
-  track_duration(is_under_replicated(after), now, partition.under_replicated_since, partition.under_replicated);
+  track_duration(after.is_under_replicated(), now, partition.under_replicated_since, partition.under_replicated);
   track_duration(min_isr != min_isr_.end() && std::ssize(after.isr) < min_isr->second, now,
                  partition.under_min_isr_since, partition.under_min_isr);
   track_duration(!after.leader.known(), now, partition.offline_since, partition.offline);

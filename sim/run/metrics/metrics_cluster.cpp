@@ -6,7 +6,6 @@
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/history/replication_factor.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/compacted_logs.hpp"
 #include "sim/run/world/host.hpp"
@@ -241,7 +240,7 @@ Value truncations(const Asked& asked) { return per_partition(asked, truncations_
 
 // --- true or false of a partition, or how many ---------------------------------------------------------------------
 
-bool lacks_replicas(const Asked&, const PartitionRegistration& of, TopicPartition) { return is_under_replicated(of); }
+bool lacks_replicas(const Asked&, const PartitionRegistration& of, TopicPartition) { return of.is_under_replicated(); }
 bool is_offline(const Asked&, const PartitionRegistration& of, TopicPartition) { return !of.leader.known(); }
 bool is_under_min_isr(const Asked& asked, const PartitionRegistration& of, TopicPartition tp) {
   return static_cast<std::int32_t>(of.isr.size()) < asked.view.metadata().effective_min_isr(tp.topic);

@@ -7,7 +7,6 @@
 #include "core/replication/partition.hpp"
 #include "core/transaction/coordinator.hpp"
 #include "core/zookeeper/ensemble.hpp"
-#include "sim/run/history/replication_factor.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/name_index.hpp"
 #include "sim/run/world/world.hpp"
@@ -101,7 +100,7 @@ const PartitionCounts& View::partition_counts() const {
   for (const auto& [tp, partition] : image.partitions) {
     if (tp.topic != topic) min_isr = image.effective_min_isr(tp.topic);
     topic = tp.topic;
-    counts.under_replicated += is_under_replicated(partition) ? 1 : 0;
+    counts.under_replicated += partition.is_under_replicated() ? 1 : 0;
     counts.under_min_isr += std::ssize(partition.isr) < min_isr ? 1 : 0;
     counts.offline += partition.leader.known() ? 0 : 1;
   }

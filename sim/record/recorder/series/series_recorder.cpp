@@ -7,7 +7,6 @@
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
-#include "sim/run/history/replication_factor.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/progress/omitted_load.hpp"
 #include "sim/run/world/view.hpp"
@@ -22,7 +21,7 @@ constexpr std::size_t kMaxOffsetPartitions = 16;
 int believed_availability(const View& view, TopicPartition tp, const PartitionRegistration& partition) {
   if (!partition.leader.known()) return 0;
   if (std::ssize(partition.isr) < view.metadata().effective_min_isr(tp.topic)) return 1;
-  return is_under_replicated(partition) ? 2 : 3;
+  return partition.is_under_replicated() ? 2 : 3;
 }
 
 // A scenario without a duration may end after milliseconds or after hours.
