@@ -6,8 +6,8 @@ name: A broker repairs a torn batch only after an unclean shutdown
 about: |
   Only after a crash. Log recovery then checks the batches and truncates the log at the first invalid one. After a clean
   shutdown, the broker trusts its files. The torn bytes stay, and new records are appended after them and acknowledged.
-  A consumer gets an exception at the torn batch and does not reach the new records. The torn record is lost in both
-  cases, because the partition has one replica.
+  A consumer gets an exception at the torn batch and does not reach the new records, so they count as lost. The torn
+  record is lost in both cases, because the partition has one replica.
 settle: 0s
 cluster: { brokers: 1 }
 topics:
@@ -38,12 +38,11 @@ variants:
       - { start: billing }
       - wait: 5s
 expect:
-  - clean-shutdown: delivered(billing) == 19
-  - crash: delivered(billing) == 24
+  - clean-shutdown: [delivered(billing) == 19, lost(shop) == 6]
+  - crash: [delivered(billing) == 24, lost(shop) == 1]
   - log_end(orders-0) == 24
-  - lost(shop) == 1
 show:
-  - acknowledged records lost in the torn batch: lost(shop)
+  - acknowledged records that are lost: lost(shop)
   - records in the log: log_end(orders-0)
   - records that the consumer gets: delivered(billing)
 ask:

@@ -28,8 +28,8 @@ variants:
   kafka-3-9: { kafka: "3.9" }
   kafka-4-0: { kafka: "4.0" }
 expect:
-  - kafka-3-9: [log_end(events-0 on broker 2) == 0, under_replicated(events-0)]
-  - kafka-4-0: [log_end(events-0 on broker 2) == 10, not under_replicated(events-0)]
+  - kafka-3-9: [log_end(events-0 on broker 2) == 0, count(isr(events-0)) == 1]
+  - kafka-4-0: [log_end(events-0 on broker 2) == 10, count(isr(events-0)) == 2]
   - log_end(events-0) == 10
 show:
   - log end offset of the leader: log_end(events-0)
