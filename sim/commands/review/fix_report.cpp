@@ -84,8 +84,8 @@ std::string effect_of_change(const Design& design, std::size_t fault, std::size_
     return start + "the goal \"" + failed.label + "\" fails without it";
   if (!failed.is_about_recovery())
     return start + grouped(figure->amount) + " " + std::string{row_of(figure->figure).word} + " -> 0";
-  return start + figure_step(Figure::recovery, highest_amount({without}, Figure::recovery),
-                             highest_amount({with}, Figure::recovery));
+  const Figure time = design.faults[fault].has_steps() ? Figure::step_recovery : Figure::recovery;
+  return start + figure_step(time, highest_amount({without}, time), highest_amount({with}, time));
 }
 
 void judge_fix(const Review& before, Review& after, ReviewFix& fix) {

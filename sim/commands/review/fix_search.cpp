@@ -15,6 +15,8 @@ namespace {
 using ChangeList = std::vector<std::string>;  // arguments of --set with full paths
 using RowGoal = std::pair<std::size_t, std::size_t>;  // a fault and a goal
 
+constexpr std::uint64_t kFurtherSeeds = 20;
+
 struct GoalFailure {
   std::size_t goal = 0;
   RunId id;
@@ -70,10 +72,13 @@ class FixSearch {
     do {
       while (!open_.empty() || reopen_given_up()) repair_worst();
       drop_unneeded();
-    } while (!changes_.empty() && (finds_failure(all_runs(first_seeds_)) || finds_failure(all_runs(with_new_seeds())) ||
-                                   finds_failure(further_runs())));
+    } while (!changes_.empty() && !are_changes_confirmed());
     fix_.seeds = changes_.empty() ? first_seeds_ : seeds_;
     fix_.sets = sets_with(changes_);
+    if (!changes_.empty() && further_seeds() < kFurtherSeeds && !slow_rows().empty())
+      fix_.remarks.push_back("The design has many records, so the slow recoveries had " +
+                             std::to_string(further_seeds()) + " instead of " + std::to_string(kFurtherSeeds) +
+                             " further seeds. Use --seeds to test more.");
     for (const std::string& set : changes_) {
       const std::string_view guarantee = tradeoffs_[set];
       fix_.changes.push_back({shortest_set(design_.tree, set), effect_of(set).value_or("")});
@@ -178,11 +183,33 @@ class FixSearch {
     return ids;
   }
 
+  // Each change repeats these runs. The rows that have failed before are the most likely to fail, so they come first.
+  bool are_changes_confirmed() {
+    const auto of_failed_rows = [&](std::vector<RunId> ids) {
+      std::erase_if(ids, [&](RunId id) {
+        return std::none_of(seen_.begin(), seen_.end(),
+                            [&](const GoalFailure& failure) { return failure.id.fault == id.fault; });
+      });
+      return ids;
+    };
+    return !finds_failure(of_failed_rows(all_runs(first_seeds_))) &&
+           !finds_failure(of_failed_rows(all_runs(with_new_seeds()))) && !finds_failure(all_runs(first_seeds_)) &&
+           !finds_failure(all_runs(seeds_)) && !finds_failure(further_runs());
+  }
+
+  // The time of a run grows with its records, so a design with many of them gets fewer seeds.
+  std::uint64_t further_seeds() const {
+    constexpr std::int64_t kMostRecords = 200'000;  // in the runs without a fault of all further seeds
+    std::int64_t records = 0;
+    for (const ObservedWork& producer : original_.designs.front().baselines.begin()->second.front().work.producers)
+      records += producer.records;
+    return std::min(kFurtherSeeds, static_cast<std::uint64_t>(kMostRecords / std::max<std::int64_t>(records, 1)));
+  }
+
   // A recovery can take twice as long with another seed, for example if the fault also strikes a coordinator. A row
   // that has used half of its time therefore gets more seeds.
-  std::vector<RunId> further_runs() {
-    constexpr std::uint64_t kFurtherSeeds = 20;
-    std::set<std::size_t> slow_rows;
+  std::set<std::size_t> slow_rows() {
+    std::set<std::size_t> rows;
     for (const RunId id : all_runs(seeds_))
       for (std::size_t goal = 0; goal < design_.goals.size(); ++goal) {
         const ReviewGoal& judged = design_.goals[goal];
@@ -192,11 +219,15 @@ class FixSearch {
           time = highest_value(figures, Figure::step_recovery);
         if (time != nullptr && Duration{time->amount} > kRecoveryGoal / 2 &&
             judged.applies_to(design_.faults[id.fault]) && !is_given_up(id.fault, goal))
-          slow_rows.insert(id.fault);
+          rows.insert(id.fault);
       }
+    return rows;
+  }
+
+  std::vector<RunId> further_runs() {
     std::vector<RunId> ids;
-    for (const std::size_t fault : slow_rows)
-      for (std::uint64_t i = 0; i < std::min(kFurtherSeeds, UINT64_MAX - seeds_.second); ++i)
+    for (const std::size_t fault : slow_rows())
+      for (std::uint64_t i = 0; i < std::min(further_seeds(), UINT64_MAX - seeds_.second); ++i)
         ids.push_back({fault, seeds_.second + 1 + i});
     return ids;
   }
