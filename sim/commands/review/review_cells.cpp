@@ -126,7 +126,8 @@ DesignCell design_cell(const DesignReview& review, std::size_t fault) {
       std::find_if(failed.begin(), failed.end(), [](const auto* goal) { return goal->is_about_recovery(); });
   const bool is_double = review.design.faults[fault].is_double;
   if (late == failed.end() && !failed.empty()) return {DesignCell::Kind::late, "fails a goal", failed.front()->label};
-  if (is_double && failed.empty()) return {DesignCell::Kind::plain, harm == nullptr ? "no harm" : harm_cell(row)};
+  if (is_double && failed.empty())
+    return {DesignCell::Kind::plain, harm == nullptr ? "no harm to records" : harm_cell(row), "time not judged"};
   DesignCell cell = recovery_cell(review.design.faults[fault], figures, late == failed.end() ? nullptr : *late);
   if (harm != nullptr) cell.note = harm_cell(row);
   return cell;

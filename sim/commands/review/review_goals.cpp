@@ -93,16 +93,16 @@ class GoalReader {
   std::vector<std::string> fault_names_;
 };
 
-// A default goal that the scenario replaces is labelled with its new conditions.
-std::string label_of_conditions(const ReviewGoal& goal) {
-  std::string label;
-  for (const ReviewGoal::Item& item : goal.items)
-    label += (label.empty() ? "" : ", ") +
-             (item.condition.is_text() ? item.condition.text : yaml_text(item.condition, YamlStyle::one_line));
-  return label;
-}
-
 }  // namespace
+
+std::string ReviewGoal::conditions_text() const {
+  std::string text;
+  for (const Item& item : items)
+    text += (text.empty() ? "" : ", ") +
+            (item.condition.is_text() ? item.condition.text : yaml_text(item.condition, YamlStyle::one_line)) +
+            (item.fault.empty() ? "" : " (only " + item.fault + ")");
+  return text;
+}
 
 std::vector<Node> ReviewGoal::conditions_under(const ReviewFault& fault) const {
   std::vector<Node> conditions;
@@ -139,7 +139,7 @@ std::vector<ReviewGoal> review_goals(const Node* own, std::span<const ReviewFaul
     } else {
       ReviewGoal goal{conditions, field.key, field.key};
       reader.read(field.value, "", goal);
-      if (known != goals.end()) goal.label = label_of_conditions(goal);
+      if (known != goals.end()) goal.label = goal.conditions_text();  // it replaces a default goal
       (known != goals.end() ? *known : goals.emplace_back()) = std::move(goal);
     }
   }

@@ -27,6 +27,8 @@ struct ReviewGoal {
   std::string name, label;
   std::vector<Item> items{};
 
+  /// All items in one line, each with the fault that it is limited to.
+  std::string conditions_text() const;
   /// The items that are checked under this fault.
   std::vector<Node> conditions_under(const ReviewFault& fault) const;
   bool applies_to(const ReviewFault& fault) const;

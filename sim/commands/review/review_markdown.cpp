@@ -10,6 +10,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/terminal/table_export.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -63,7 +64,10 @@ std::string markdown_designs(const Review& review) {
       if (!is_common) own.push_back("In " + design_name(review, review.designs[i]) + ", " + line);
     }
   common.insert(common.end(), own.begin(), own.end());
-  return "## The design\n\n" + markdown_list(common) + "All other settings have Kafka's defaults.\n\n";
+  std::vector<std::string> changes = review.source.sets;
+  std::erase_if(changes, is_varied);
+  return "## The design\n\n" + markdown_list(common) + "All other settings have Kafka's defaults." +
+         (changes.empty() ? "\n\n" : " These are changes to the design's file:\n\n" + markdown_list(changes));
 }
 
 std::string markdown_comparison(const Review& review) {
@@ -111,8 +115,9 @@ std::string markdown_goals(const DesignReview& review) {
     if (summaries[goal].verdict == RowVerdict::not_applicable &&
         review.design.goals[goal].kind == ReviewGoal::Kind::own_expectations)
       continue;
-    text +=
-        "- " + markdown_verdict(summaries[goal].verdict) + ": " + escaped_for_markdown(summaries[goal].label) + "\n";
+    const std::string &label = summaries[goal].label, conditions = review.design.goals[goal].conditions_text();
+    text += "- " + markdown_verdict(summaries[goal].verdict) + ": " +
+            escaped_for_markdown(conditions.empty() || conditions == label ? label : label + ": " + conditions) + "\n";
     const GoalRow row = review.goal_row(goal);
     for (std::size_t fault = 0; fault < row.cells.size(); ++fault)
       if (const GoalCell& cell = row.cells[fault]; cell.failed_seeds > 0)
@@ -155,16 +160,18 @@ std::string review_markdown(const Review& review, const std::optional<ReviewFix>
                             const std::string& picture) {
   std::string text = "# " + escaped_for_markdown(review_title(review)) + "\n\n";
   text += escaped_for_markdown("A simulation by " + program_name() + " (" + review_method(review) + ").") +
-          " Recovery is the time from the start of a fault until the clients have caught up. A rolling restart is "
-          "judged per step. A wait below 1 s is a dash. The times of a double fault are in parentheses, and are not "
-          "judged. A record that is processed again fails no default goal, so the consumers must tolerate it.\n\n";
+          " In a write outage, a producer gets no acknowledgement. In a partition pause, no member consumes a "
+          "partition. Recovery is the time from the start of a fault until the clients have caught up. A rolling "
+          "restart is judged per step. A wait below 1 s is a dash. The times of a double fault are in parentheses, and "
+          "are not judged. A record that is processed again fails no default goal, so the consumers must tolerate "
+          "it.\n\n";
   if (!picture.empty()) text += "![The table as a picture](" + link_target(picture) + ")\n\n";
   text += markdown_designs(review);
   if (review.designs.size() > 1) text += markdown_comparison(review);
   for (const DesignReview& reviewed : review.designs) {
     const std::string name = design_name(review, reviewed);
     text += "## Faults and goals" + escaped_for_markdown(name.empty() ? "" : ": " + name) + "\n\n" +
-            markdown_faults(reviewed) + markdown_goals(reviewed);
+            markdown_goals(reviewed) + markdown_faults(reviewed);
   }
   if (fix) text += markdown_fix(*fix);
   return text + markdown_omissions(review) + "This command repeats the review:\n\n    " + printable_line(command) +

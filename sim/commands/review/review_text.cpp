@@ -78,7 +78,10 @@ std::string one_design_text(const Review& review, const Style& style) {
     if (summaries[i].verdict != RowVerdict::not_applicable ||
         reviewed.design.goals[i].kind != ReviewGoal::Kind::own_expectations)
       goals.push_back({verdict_mark(summaries[i].verdict), {summaries[i].label}, {summaries[i].where}});
-  return grid_text(std::move(rows), 3, style) + "\n" + grid_text(std::move(goals), SIZE_MAX, style);
+  constexpr const char* kLegend =
+      "      A time in parentheses is not judged. A record that is processed again fails no default goal.";
+  return grid_text(std::move(rows), 3, style) + style(Colour::dim, kLegend) + "\n\n" +
+         grid_text(std::move(goals), SIZE_MAX, style);
 }
 
 // The designs from `first` to before `end`.

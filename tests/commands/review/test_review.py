@@ -313,3 +313,12 @@ def test_the_table_is_printed_before_the_search_for_changes(folder):
         child.send_signal(signal.SIGINT)
         rest = child.stdout.read()
     assert (child.returncode, "min.insync.replicas=2" in rest) == (130, False)
+
+
+def test_the_page_has_the_conditions_of_a_goal_and_the_changed_settings(folder):
+    removed = ", ".join(f"{name}: null" for name in STANDARD)
+    text = SAFE + f'review:\n  faults: {{ {removed} }}\n  goals: {{ Fast: {{ none: "outage(shop) <= 250ms" }} }}\n'
+    page = folder.run("review", "s.yaml", "--table", "md", "--set", "shop.linger.ms=7", text=text).stdout
+    lines = page.splitlines()
+    assert any("Fast" in line and "250ms" in line and "none" in line for line in lines)
+    assert "- shop.linger.ms=7" in lines
