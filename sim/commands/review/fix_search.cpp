@@ -76,7 +76,7 @@ class FixSearch {
     fix_.seeds = changes_.empty() ? first_seeds_ : seeds_;
     fix_.sets = sets_with(changes_);
     if (!changes_.empty() && further_seeds() < kFurtherSeeds && !slow_rows().empty())
-      fix_.remarks.push_back("The design has many records, so the slow recoveries had " +
+      fix_.remarks.push_back("The design has many batches, so the slow recoveries had " +
                              std::to_string(further_seeds()) + " instead of " + std::to_string(kFurtherSeeds) +
                              " further seeds. Use --seeds to test more.");
     for (const std::string& set : changes_) {
@@ -197,13 +197,13 @@ class FixSearch {
            !finds_failure(all_runs(seeds_)) && !finds_failure(further_runs());
   }
 
-  // The time of a run grows with its records, so a design with many of them gets fewer seeds.
+  // The time of a run grows with its batches, so a design with many of them gets fewer seeds.
   std::uint64_t further_seeds() const {
-    constexpr std::int64_t kMostRecords = 200'000;  // in the runs without a fault of all further seeds
-    std::int64_t records = 0;
+    constexpr std::int64_t kMostBatches = 200'000;  // in the runs without a fault of all further seeds
+    std::int64_t batches = 0;
     for (const ObservedWork& producer : original_.designs.front().baselines.begin()->second.front().work.producers)
-      records += producer.records;
-    return std::min(kFurtherSeeds, static_cast<std::uint64_t>(kMostRecords / std::max<std::int64_t>(records, 1)));
+      batches += producer.records;
+    return std::min(kFurtherSeeds, static_cast<std::uint64_t>(kMostBatches / std::max<std::int64_t>(batches, 1)));
   }
 
   // A recovery can take twice as long with another seed, for example if the fault also strikes a coordinator. A row

@@ -17,7 +17,7 @@ namespace kafkasim::sim {
 struct ObservedWork {
   std::string name;   // "orders-3", "billing/2" or "checkout"
   std::string owner;  // the topic, the group or the producer
-  std::int64_t records = 0;
+  std::int64_t records = 0;        // batches, for a producer
   std::vector<Instant> moments{};  // ascending
   // Of a partition:
   std::string broker{}, rack{};  // of its leader

@@ -85,10 +85,9 @@ def test_a_slow_recovery_is_confirmed_with_20_further_seeds(folder: Folder) -> N
     assert folder.run(*shlex.split(fix["command"])[1:], "--seeds", seeds, text=text).returncode == 0
 
 
-@pytest.mark.parametrize(("rate", "is_limited"), [("10/s", False), ("4000/s", True)])
-def test_a_design_with_many_records_says_that_it_had_fewer_further_seeds(folder: Folder, rate, is_limited) -> None:
-    fix = fix_of(folder, design("slow-broker", "last-copy"), MIN_ISR_1, f"shop.rate={rate}", "shop.key=null",
-                 "shop.linger.ms=500", "process=0s", "cluster.network.latency=1ms")
+@pytest.mark.parametrize(("rate", "is_limited"), [("10/s", False), ("500/s", True)])
+def test_a_design_with_many_batches_says_that_it_had_fewer_further_seeds(folder: Folder, rate, is_limited) -> None:
+    fix = fix_of(folder, design("power-loss", "last-copy"), MIN_ISR_1, f"shop.rate={rate}", "linger.ms=0", "process=0s")
     assert (fix["verdict"], keys(fix)) == ("pass", {"orders.min.insync.replicas"})
     assert any("--seeds" in remark for remark in fix["remarks"]) == is_limited
 
