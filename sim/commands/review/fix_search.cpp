@@ -80,10 +80,13 @@ class FixSearch {
                              std::to_string(further_seeds()) + " instead of " + std::to_string(kFurtherSeeds) +
                              " further seeds. Use --seeds to test more.");
     for (const std::string& set : changes_) {
-      const std::string_view guarantee = tradeoffs_[set];
-      fix_.changes.push_back({shortest_set(design_.tree, set), effect_of(set).value_or("")});
-      if (!guarantee.empty())
-        fix_.changes.back().effect += ". " + say("why.weaker", {{"guarantee", Message{guarantee}}});
+      const ConfigChange& change = candidates_[set];
+      std::string warnings;
+      if (!change.tradeoff.empty()) warnings += " " + say("why.weaker", {{"guarantee", Message{change.tradeoff}}});
+      for (const std::string_view risk : change.risks)
+        warnings += " " + Message{"fix.risk", {{"risk", Message{risk}}}}.sentence();
+      fix_.changes.push_back(
+          {shortest_set(design_.tree, set), effect_of(set).value_or("") + (warnings.empty() ? "" : "." + warnings)});
     }
     judge_fix(original_, *trial(changes_), fix_);
     return std::move(fix_);
@@ -305,6 +308,7 @@ class FixSearch {
       if (left_out_.contains(candidate.set) || left_out_.contains(candidate.prerequisite) ||
           steps_.contains({changes_, changes}) || trial(changes) == nullptr)
         continue;
+      candidates_[candidate.set] = candidate;
       options.push_back({&candidate, changes});
       designs.push_back(std::move(changes));
     }
@@ -387,7 +391,6 @@ class FixSearch {
       if (other.goal == failure.goal) similar.insert(other);
     if (options.size() > 1) rank_options(options, runs_of(similar));
     const Option& best = options.front();
-    tradeoffs_[best.change->set] = best.change->tradeoff;
     take_step(best.changes, failure.id);
     return true;
   }
@@ -456,7 +459,7 @@ class FixSearch {
   std::set<std::pair<ChangeList, ChangeList>> steps_;       // the search takes no step twice, so it ends
   std::set<std::string> left_out_;
   std::map<std::string, RunId> reasons_;  // for each change, the run that most likely needs it
-  std::map<std::string, std::string_view> tradeoffs_;
+  std::map<std::string, ConfigChange> candidates_;  // all that were tried, by their argument of --set
   ReviewFix fix_;
 };
 

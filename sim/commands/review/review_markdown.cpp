@@ -148,7 +148,10 @@ std::string markdown_fix(const ReviewFix& fix) {
     rows.push_back({escaped_for_markdown(change.set), escaped_for_markdown(change.effect)});
   if (!fix.changes.empty())
     text +=
-        markdown_grid(rows, SIZE_MAX) + "This command shows the result:\n\n    " + printable_line(fix.command) + "\n\n";
+        markdown_grid(rows, SIZE_MAX) +
+        "An effect compares one run with all changes and without that one, so its figures can differ from the table's. "
+        "This command shows the result:\n\n    " +
+        printable_line(fix.command) + "\n\n";
   for (const auto& [heading, lines] : fix.sections())
     if (!lines.empty()) text += "### " + std::string{heading} + "\n\n" + markdown_list(lines);
   return text;

@@ -96,7 +96,8 @@ def test_an_own_goal_gets_the_value_that_meets_it(folder):
     text = design("member-crash", goals="{ recovery: recovery(billing) < 10s }")
     fix = fix_of(folder, text, "session.timeout.ms=45000")
     assert fix["verdict"] == "pass"
-    assert "session.timeout.ms=6000" in [change["set"] for change in fix["changes"]]
+    effects = {change["set"]: change["effect"] for change in fix["changes"]}
+    assert "rebalance" in effects["session.timeout.ms=6000"]  # the risk of a short session
 
 
 def test_a_goal_that_no_change_meets_is_named(folder):
