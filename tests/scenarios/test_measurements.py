@@ -269,3 +269,22 @@ pipelines: { a: { from: [in], to: out, group: g }, b: { from: [in], to: out, gro
     replay = scenario + "timeline: [{ at: 10s, seek: g, to: beginning }]\n"
     problems = json.loads(run(replay, "--json"))["problems"]
     assert len([problem for problem in problems if problem["metric"] == "twice"]) == 1
+
+
+def test_before_its_release_zstd_is_ignored_in_each_place() -> None:
+    scenario = """name: before Kafka 2.1, zstd is ignored in each place
+kafka: "2.0"
+duration: 20s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 5/s } }
+variants:
+  of-the-brokers: { cluster.config.compression.type: zstd }
+  of-the-topic: { topics.t.config.compression.type: zstd }
+  altered: { timeline: [{ at: 1s, alter_config: t, set: { compression.type: zstd } }] }
+  restarted: { timeline: [{ at: 1s, restart: all brokers, config: { compression.type: zstd } }] }
+  rejected: { timeline: [{ at: 1s, create_topic: u, config: { compression.type: zstd }, gets: INVALID_CONFIG }] }
+expect:
+  - recompressed() == 0
+"""
+    runs = json.loads(run(scenario, "--json"))
+    assert [all(line["holds"] for line in variant["expectations"]) for variant in runs] == [True] * 5
