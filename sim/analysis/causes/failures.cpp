@@ -7,6 +7,7 @@
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/schemas.hpp"
+#include "sim/analysis/causes/operations/security.hpp"
 #include "sim/analysis/causes/waits/wait_steps.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
@@ -367,9 +368,10 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
   return finding;
 }
 
-// Joins the parts of a series that have the same faults as their cause. A series with one cause stays whole.
+// Joins the parts of a series that have the same faults as their cause. A series with one cause stays whole. So
+// does that of a rejected client, whose waits do not show their cause.
 std::vector<FailureFact> divide_by_cause(const Analyzer& analyzer, const FailureFact& series) {
-  if (series.parts.size() < 2) return {series};
+  if (series.parts.size() < 2 || has_access_failure(analyzer.index, series)) return {series};
   std::vector<FailureFact> shares;
   std::map<std::set<std::size_t>, std::size_t> places;  // in `shares`, by the faults
   std::set<std::set<std::size_t>> causes;

@@ -347,6 +347,15 @@ Message access_failure_reason(const FactIndex& index, const AccessFailure& failu
            {"at", failure.since}}};
 }
 
+bool has_access_failure(const FactIndex& index, const FailureFact& series) {
+  if (index.view.security() == nullptr) return false;
+  const auto& failures = index.view.security()->failures;
+  return std::any_of(failures.begin(), failures.end(), [&](const AccessFailure& failure) {
+    return failure.client == series.host && failure.first <= series.last &&
+           series.since <= later(failure.last, kAccessRetryTime);
+  });
+}
+
 void explain_access_failures(Analyzer& analyzer) {
   const SecurityState* security = analyzer.index.view.security();
   if (security == nullptr) return;
