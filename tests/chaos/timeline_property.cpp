@@ -56,7 +56,8 @@ bool row_shows_election(const std::string& row, double at) {
 std::int64_t rebalances_in_row(const std::string& row, const std::string& group) {
   if (row_has(row, "Start-up: group " + group + " "))
     return row_has(row, " after ") ? leading_count(row.substr(row.rfind(" after ") + 7)) : 1;
-  for (const char* words : {" completes ", ", empty since ", " rebalances ", " begins a rebalance ", " ends a rebalance "})
+  for (const char* words : {" completes ", ", empty since ", " rebalances ", " begins a rebalance ",
+                            " ends a rebalance ", " is empty at this coordinator"})
     if (row_has(row, "Group " + group + words)) return 1 + leading_count(printed_repeats(row));
   return 0;
 }
