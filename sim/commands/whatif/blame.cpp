@@ -138,7 +138,11 @@ class BlameReport {
 
 std::vector<std::size_t> suspects_of(const Reruns& reruns, const Finding& finding) {
   const Result& before = *reruns.before;
-  std::vector<std::size_t> suspects = suspect_entries(*reruns.scenario, before, finding);
+  // The reruns measure a whole sum, to which a fault after its largest finding can add.
+  Finding measured = finding;
+  if (const Problem* problem = problem_of(before, reruns.symptom); problem != nullptr && problem->is_sum)
+    for (const ProblemPart& part : problem->parts) measured.to = std::max(measured.to, part.span.end);
+  std::vector<std::size_t> suspects = suspect_entries(*reruns.scenario, before, measured);
   // A `gets` check disappears with its own entry, which proves nothing.
   if (const ExpectationResult* expected = expectation_of(before, reruns.symptom);
       expected != nullptr && expected->of_call)
