@@ -1,3 +1,4 @@
+# fix: producers.p.config.acks=all | sometimes | at most 0
 name: a fault long after the largest finding adds to the explained count
 duration: 60s
 topics: { t: { assignment: [[1, 2, 3]] } }
