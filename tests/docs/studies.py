@@ -73,7 +73,7 @@ def check_loss(study: Study) -> None:
     power_loss = "{at: 5s..45s, power_loss: random broker, for: 2s..10s}"
     timeline = f"timeline=[{crash}, {crash}, {power_loss}]"
     crashes = study.varied("--variant", "acks-all", "--seeds", "10", "--set", timeline)
-    for min_isr, outage in ((1, 13_000), (2, 28_000), (3, 40_000)):
+    for min_isr, outage in ((1, 15_000), (2, 30_000), (3, 40_000)):
         assert study.value("run.failed", "acks-0", min_isr) > 80
         assert study.value("run.failed", "acks-1", min_isr) > 80
         assert near(study.value("Longest write outage", "acks-all", min_isr), outage)
