@@ -1,8 +1,15 @@
-# fix: producers.p.config.acks=all | sometimes | at most 0
+# fix: producers.hasty.config.enable.idempotence=true | sometimes | at most 0
 name: a fault long after the largest finding adds to the explained count
-duration: 60s
-topics: { t: { assignment: [[1, 2, 3]] } }
-producers: { p: { topic: t, rate: 20/s, config: { acks: 0 } } }
+duration: 180s
+topics:
+  t: { assignment: [[1, 2, 3]] }
+producers:
+  patient: { topic: t, rate: 40/s, config: { acks: all } }
+  hasty: { topic: t, rate: 40/s, config: { acks: 1, enable.idempotence: false } }
+  quick: { topic: t, rate: 40/s, config: { acks: all, request.timeout.ms: 10s } }
+  late: { topic: t, rate: 40/s, start: 140s, config: { acks: all } }
+consumers:
+  reader: { assign: [t-0], config: { auto.offset.reset: latest } }
 timeline:
-  - { at: 5s, isolate: broker 1, for: 15s }
-  - { at: 50s, power_loss: leader of t-0, for: 3s }
+  - { id: silence, at: 5s, isolate: broker 1, for: 60s }
+  - { id: kill, at: 150s, crash: leader of t-0, for: 20s }
