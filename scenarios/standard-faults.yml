@@ -4,6 +4,9 @@
 #   meets      What has a record when the fault begins: a partition's `leader`, a leader in a `rack`, a `member` or a
 #              `producer`. For the last two, the timeline is repeated for each group, or for each producer.
 #   after      That moment comes this long after the begin instead.
+#   backlog    The groups that write to a topic are paused shortly before the begin, and until this long after it. They
+#              then have records to write, even if the fault blocks their input.
+#   each_step  The crash is also tried at each step of the member's work, as in `explore`.
 #   needs      The conditions under which the fault applies.
 #   double     The row has two faults, so only its harm to records is judged.
 #   timeline   Entries of the scenario language. `at` counts from the begin of the fault.
@@ -90,6 +93,7 @@ member-crash:
   section: Clients
   short: member crashes for 30 s
   meets: member
+  each_step: true
   timeline: [{ crash: $member, for: 30s }]
 slow-member:
   label: A member is 10 times slower for 20 s
@@ -117,6 +121,7 @@ last-copy:
   short: last in-sync replica loses power
   meets: leader
   after: 19.9s
+  backlog: 4s
   needs: [replicas]
   double: true
   timeline:

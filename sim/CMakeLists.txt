@@ -19,8 +19,8 @@ kafkasim_stage(record facts control recorder result trace openmetrics replay rec
 kafkasim_stage(analysis claims causes problems story)
 kafkasim_stage(present terminal files stored plot page page_data)
 kafkasim_stage(serve NATIVE wire gateway security server)
-kafkasim_stage(commands runner whatif why judge exercise review search engine
-  NATIVE state explore shrink sweep sweepplot apptest report_server cli)
+kafkasim_stage(commands runner whatif why judge exercise explore review search engine
+  NATIVE state shrink sweep sweepplot apptest report_server cli)
 if(EMSCRIPTEN)
   add_subdirectory(commands/web)
 endif()

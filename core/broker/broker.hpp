@@ -100,6 +100,9 @@ class Broker {
   /// whose log may be shorter than this broker's.
   LeaderAndEpoch quorum_state() const { return observer_.leader(); }
 
+  /// See Log::add_earlier_producer(). It does nothing without a replica of the partition.
+  void add_earlier_producer(TopicPartition tp, ProducerId producer) { replicas_.add_earlier_producer(tp, producer); }
+
   // --- for the judge ---------------------------------------------------------------------------------------------
 
   BrokerId id() const { return id_; }

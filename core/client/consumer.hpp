@@ -147,6 +147,8 @@ class Consumer {
   BrokerId reads_from(TopicPartition tp) const;
   BrokerId believed_leader(TopicPartition tp) const { return metadata_.leader(tp).id; }
   const ConsumerConfig& config() const { return config_; }
+  /// Replaces auto.offset.reset. A consumer can so begin at the end of a log that its group has read before the run.
+  void set_offset_reset(OffsetReset policy) { config_.auto_offset_reset = policy; }
   const ClientMetadata& metadata() const { return metadata_; }
   const NetworkClient& network(consumer::Link link) const { return transport_.network(link); }
   const consumer::SubscriptionState& subscriptions() const { return subscriptions_; }

@@ -112,7 +112,11 @@ AppendResult Log::append_as_leader(Batch& batch, LeaderEpoch epoch, std::optiona
   }
   // Before the producer checks: a duplicate may roll (R1.7).
   roll_if_full(batch.size_bytes, batch.max_timestamp, log_end_, result);
-  const ProducerCheck check = producers_.state().check(batch, terms);
+  AppendTerms own_terms = terms;
+  own_terms.knows_producer =
+      batch.base_sequence > 0 && !earlier_producers_.empty() &&
+      std::binary_search(earlier_producers_.begin(), earlier_producers_.end(), batch.producer_id);
+  const ProducerCheck check = producers_.state().check(batch, own_terms);
   result.error = check.error;
   if (check.error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER)
     result.rejection = {Decision::sequence_out_of_order, check.expected_sequence, batch.base_sequence};
@@ -296,6 +300,11 @@ void Log::move_log_start(Offset to) {
 void Log::expire_producers(Instant wall, Duration age) {
   producers_.expire(wall, age);
   retired_producers_.expire(wall, age);
+  if (wall - kStart >= age) earlier_producers_.clear();
+}
+
+void Log::add_earlier_producer(ProducerId producer) {
+  earlier_producers_.insert(std::upper_bound(earlier_producers_.begin(), earlier_producers_.end(), producer), producer);
 }
 
 // --- durability ----------------------------------------------------------------------------------------------------

@@ -225,6 +225,8 @@ class Log {
   void load(std::optional<Offset> recovery_point = {});
   /// producer.id.expiration.ms (R4.6).
   void expire_producers(Instant wall, Duration age);
+  /// The log stands for one that has flushed batches of this producer from time 0, after which sequence 0 comes next.
+  void add_earlier_producer(ProducerId producer);
 
   // --- damage: log_damage.cpp --------------------------------------------------------------------------------
 
@@ -262,7 +264,8 @@ class Log {
 
   friend bool operator==(const Log&, const Log&) = default;
   FIELDS(config_, batches_, segments_, epochs_, producers_, aborted_, retired_producers_, retired_segment_,
-         retired_markers_, retired_aborted_, log_start_, log_end_, flushed_end_, first_held_, end_position_, defects_)
+         retired_markers_, retired_aborted_, log_start_, log_end_, flushed_end_, first_held_, end_position_, defects_,
+         earlier_producers_)
 
  private:
   void roll_if_full(std::int64_t bytes, Instant newest, Offset base, AppendResult& result);
@@ -307,6 +310,7 @@ class Log {
   Segment retired_segment_;                    // as of first_held_, the one that the last batch below it lies in
   std::vector<Offset> retired_markers_;
   std::vector<Offset> retired_aborted_;  // the first offset and the end of each range of aborted records
+  std::vector<ProducerId> earlier_producers_;  // ascending
   // Each append uses the following members, so they stand together.
   TopicConfig config_;
   HeldBatches batches_;

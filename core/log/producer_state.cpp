@@ -50,6 +50,8 @@ ProducerCheck ProducerState::check(const Batch& batch, const AppendTerms& terms)
       const std::int32_t expected =
           batch.producer_epoch > entry->epoch ? 0 : advance_sequence(entry->last_sequence(), 1);
       if (batch.base_sequence != expected) return {ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER, {}, expected};
+    } else if (terms.knows_producer && batch.base_sequence != 0) {
+      return {ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER, {}, 0};
     }
   }
   if (entry != nullptr && entry->transaction_start.known() && !batch.transactional)

@@ -56,8 +56,10 @@ struct AppendTerms {
   bool wants_guard = false;
   /// Of the client whose transaction a marker ends.
   std::int32_t transaction_version = 0;
+  /// The producer has written to the log before the run, so its sequence is checked even without an entry.
+  bool knows_producer = false;
   friend bool operator==(const AppendTerms&, const AppendTerms&) = default;
-  FIELDS(guard, wants_guard, transaction_version)
+  FIELDS(guard, wants_guard, transaction_version, knows_producer)
 };
 
 /// A transaction that a marker has ended here.

@@ -149,6 +149,9 @@ class ReplicaManager {
   // --- state -------------------------------------------------------------------------------------------------------
 
   const Partition* partition(TopicPartition tp) const { return partitions_.find(tp); }
+  void add_earlier_producer(TopicPartition tp, ProducerId producer) {
+    if (Partition* replica = find(tp)) replica->log().add_earlier_producer(producer);
+  }
   /// Prefetches what an append of the batch touches. The cache misses of a message's partitions then overlap.
   void expect_append(TopicPartition tp, const Batch& batch) const {
     const Partition* const here = partition(tp);

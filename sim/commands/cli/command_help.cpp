@@ -75,7 +75,7 @@ std::span<const CommandText> command_texts() {
        "`--fault NAME` repeats a row in `run`, `why`, `plot`, `report`, `state` and `playground`.",
        {{"Review the cluster of a lesson", "kafkasim review a-member-joins --variant eager"},
         {"Write a page for your team", "kafkasim review a-member-joins --table review.md"}},
-       "0 if all goals hold, 1 if one fails, 4 if none fails but a row was not tested."},
+       "0 if all goals hold, 1 if one fails, 4 if none fails but a row, a topic or a goal was not tested."},
       {"new",
        "Write a first scenario, or copy a lesson",
        "Writes a short scenario with comments and a choice of faults: a broker crash, a network partition, a slow "

@@ -256,7 +256,7 @@ EngineResponse review_response(Review review, const std::string& fault, EnginePr
   json.begin_object();
   write_review(json.key("review"), review);
   json.end_object();
-  return {review.has(RowVerdict::failed) ? exit_code::fails : exit_code::holds, json.take()};
+  return {review.verdict() == RowVerdict::failed ? exit_code::fails : exit_code::holds, json.take()};
 }
 
 EngineResponse handle_run(const JsonValue& request, EngineProgress progress) {

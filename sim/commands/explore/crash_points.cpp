@@ -33,7 +33,7 @@ class RoundObserver : public EventObserver {
       id_ = view.transactional_id(view.scenario().producers[sender->spec].transactional_id);
     name_ = view.scenario().consumers[driver.group].name;
     group_ = view.group(name_);
-    commits_ = driver.member.commit != CommitMode::none &&
+    commits_ = driver.member.commit != CommitMode::none && !driver.member.share &&
                (driver.member.commit != CommitMode::automatic || driver.member.config.enable_auto_commit);
   }
 
@@ -80,7 +80,9 @@ class RoundObserver : public EventObserver {
   /// The phase after the last event. The caller must call this function after every event.
   WorkPhase phase(const View& view) {
     const ConsumerDriver& member = *view.consumer_driver(round_.member);
-    offsets_sent_ = offsets_sent_ || (member.step == ConsumerDriver::Step::committing && !member.work.in_heartbeat);
+    const bool is_in_call = member.step == ConsumerDriver::Step::committing && !member.planned_commit;
+    const bool was_planned = std::exchange(is_planned_, member.planned_commit.has_value());
+    offsets_sent_ = offsets_sent_ || (is_in_call && !member.work.in_heartbeat) || (was_planned && !is_planned_);
     if (!pipeline_.on()) {
       sent_ = acked_ = processed_records(view);
       offsets_sent_ = offsets_sent_ || committed(view);
@@ -152,6 +154,7 @@ class RoundObserver : public EventObserver {
   std::optional<HostIndex> where_;
   std::set<TopicPartition> outputs_;
   std::int64_t sent_ = 0, acked_ = 0;
+  bool is_planned_ = false;  // the member is about to commit
   bool offsets_sent_ = false, decided_ = false, complete_ = false;
 };
 
@@ -200,17 +203,26 @@ class ParticipantCollector {
 }  // namespace
 
 Message phase_message(WorkPhase phase, bool writes) {
-  static constexpr std::string_view kOfGroups[] = {
-      "explore.phase.none-processed",        "explore.phase.some-processed",
-      "explore.phase.all-processed",         "explore.phase.commit-none-processed",
-      "explore.phase.commit-some-processed", "explore.phase.commit-all-processed"};
+  static constexpr std::string_view kOfGroups[] = {"explore.phase.none-processed",
+                                                   "explore.phase.some-processed",
+                                                   "explore.phase.all-processed",
+                                                   "explore.phase.commit-none-processed",
+                                                   "explore.phase.commit-some-processed",
+                                                   "explore.phase.commit-all-processed",
+                                                   "explore.phase.covered"};
   static constexpr std::string_view kOfPipelines[] = {
       "explore.phase.polled",           "explore.phase.some-sent",        "explore.phase.all-sent",
       "explore.phase.commit-none-sent", "explore.phase.commit-some-sent", "explore.phase.commit-all-sent",
-      "explore.phase.open-some-sent",   "explore.phase.open-all-sent",    "explore.phase.commit-decided",
-      "explore.phase.complete"};
+      "explore.phase.covered",          "explore.phase.open-some-sent",   "explore.phase.open-all-sent",
+      "explore.phase.commit-decided",   "explore.phase.complete"};
   const auto index = static_cast<std::size_t>(phase);
   return {writes ? kOfPipelines[index] : kOfGroups[index]};
+}
+
+std::shared_ptr<const Scenario> with_crash_at(const Scenario& scenario, Instant at) {
+  auto moved = std::make_shared<Scenario>(scenario);
+  moved->timeline.back().when.at = {at - kStart, at - kStart};
+  return moved;
 }
 
 CrashPoints find_crash_points(const std::shared_ptr<const Scenario>& scenario, const WorkRound& round) {

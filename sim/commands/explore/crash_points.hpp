@@ -24,6 +24,7 @@ enum class WorkPhase : std::uint8_t {
   only_offsets,      // the offsets are sent, and no output
   offsets_and_part,  // the offsets and part of the output are sent
   both_sent,
+  covered,              // an automatic commit has stored the offset of a record that is not processed yet
   part_in_transaction,  // part of the output is sent in an open transaction
   all_in_transaction,
   decided,  // the coordinator has decided to commit, and the markers are in flight
@@ -31,6 +32,11 @@ enum class WorkPhase : std::uint8_t {
 };
 /// Describes a phase. `writes` is true for a pipeline and false for a consumer group.
 Message phase_message(WorkPhase phase, bool writes);
+
+/// The crash is the last entry of the scenario's timeline. The copy has it at this time.
+std::shared_ptr<const Scenario> with_crash_at(const Scenario& scenario, Instant at);
+/// A time that no run reaches. A copy of a run with such a crash can get another time.
+inline constexpr Instant kAfterTheRun = kStart + std::chrono::hours{24 * 365 * 100};
 
 /// A crash of one machine directly after an event.
 struct CrashPoint {

@@ -65,10 +65,12 @@ Node list_of(std::vector<Node> items) {
 }
 
 Node add_crash(Node root, const CrashSpec& crash) {
-  if (Node* timeline = root.find("timeline"))
-    timeline->items.push_back(crash_entry(crash));
-  else
-    set_field(root, "timeline", list_of({crash_entry(crash)}));
+  const Node* own = root.find("timeline");
+  std::vector<Node> entries = own == nullptr ? std::vector<Node>{} : own->items;
+  if (crash.held) entries.push_back(crash.held->entry(crash.target));
+  entries.push_back(crash_entry(crash));
+  set_field(root, "timeline", list_of(std::move(entries)));
+  if (crash.duration) set_field(root, "duration", seconds_node(*crash.duration));
   return root;
 }
 

@@ -3,10 +3,12 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/commands/explore/covered_record.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -26,6 +28,8 @@ struct CrashSpec {
   std::string target;  // "broker 2", "biller/1"
   Duration at{};       // since the start of the run
   Duration downtime{};
+  std::optional<HeldRecord> held{};    // a record of the target that takes longer
+  std::optional<Duration> duration{};  // of the traffic, if that of the file is too short
 };
 
 /// A scenario file with its variant and `--set` values applied. The timeline ends before its first fault, because the

@@ -17,8 +17,6 @@ namespace {
 // The crash points that one task tries. A task simulates the prefix once and copies it for each point. Tasks cannot
 // share a prefix, because copies of a simulation share data and must stay in one thread.
 constexpr std::size_t kPointsPerTask = 12;
-// The time of the crash in the shared prefix, which no run reaches.
-constexpr Duration kAfterTheRun = std::chrono::hours{24 * 365 * 100};
 
 // One scenario for each participant, in which it crashes. The time of the crash is set later for each point.
 std::vector<std::shared_ptr<const Scenario>> crash_scenarios(const CrashScenario& file, const CrashPoints& path,
@@ -29,12 +27,6 @@ std::vector<std::shared_ptr<const Scenario>> crash_scenarios(const CrashScenario
   return scenarios;
 }
 
-std::shared_ptr<const Scenario> with_crash_at(const Scenario& scenario, Duration instant) {
-  auto moved = std::make_shared<Scenario>(scenario);
-  moved->timeline.back().when.at = {instant, instant};
-  return moved;
-}
-
 ProcessingOutcome run_to_outcome(Simulation& run, const std::string& worker) {
   run.run();
   return processing_outcome(run, worker);
@@ -42,9 +34,35 @@ ProcessingOutcome run_to_outcome(Simulation& run, const std::string& worker) {
 
 CrashResult try_crash(Simulation run, const std::shared_ptr<const Scenario>& crash, const CrashPoint& point,
                       const Exploration& found) {
-  run.schedule_dormant_entry(with_crash_at(*crash, point.at - kStart), crash->timeline.size() - 1);
+  run.schedule_dormant_entry(with_crash_at(*crash, point.at), crash->timeline.size() - 1);
   const ProcessingOutcome outcome = run_to_outcome(run, found.worker);
-  return {point, outcome, !outcome.worse_than(found.baseline).empty()};
+  const CrashSpec spec{found.path.participants[point.participant].target, point.at - kStart, found.downtime};
+  return {point, spec, outcome, !outcome.worse_than(found.baseline).empty()};
+}
+
+// The traffic must last until an automatic commit has followed the round, and until the member is back.
+void try_covered_record(const CrashScenario& file, const Scenario& scenario, const MemberSpec& member,
+                        Exploration& found) {
+  const RoundParticipant& instance = found.path.participants.front();
+  CrashSpec spec{instance.target, found.path.begins - kStart, found.downtime};
+  const Duration needed = ((spec.at + 2 * member.config.auto_commit_interval + found.downtime) / 1s + 1) * 1s;
+  if (scenario.duration.value_or(Duration{}) < needed) spec.duration = needed;
+  const auto without_crash = [&](const std::optional<HeldRecord>& held) {
+    CrashSpec dormant = spec;
+    dormant.held = held;
+    return with_crash_at(*file.with(dormant), kAfterTheRun);
+  };
+  const std::optional<CoveredRecord> covered =
+      find_covered_record(without_crash(std::nullopt), instance.host, kStart, without_crash);
+  if (!covered) return;
+  spec.at = covered->crash - kStart;
+  spec.held = covered->held;
+  Simulation run{file.with(spec)};
+  const ProcessingOutcome outcome = run_to_outcome(run, found.worker);
+  const auto later = std::find_if(found.crashes.begin(), found.crashes.end(),
+                                  [&](const CrashResult& other) { return other.point.at > covered->crash; });
+  found.crashes.insert(
+      later, {{0, covered->crash, 0, WorkPhase::covered}, spec, outcome, !outcome.worse_than(found.baseline).empty()});
 }
 
 // Returns false after an interrupt.
@@ -93,8 +111,7 @@ void add_examples(const CrashScenario& file, Exploration& found) {
     for (const RecordHarm& harm : found.crashes[i].outcome.worse_than(found.baseline))
       if (auto& known = worst[*row_of(harm.figure).why]; harm.count > known.second.count) known = {i, harm};
   for (const auto& [kind, example] : worst) {
-    const CrashPoint& point = found.crashes[example.first].point;
-    const CrashSpec crash{found.path.participants[point.participant].target, point.at - kStart, found.downtime};
+    const CrashSpec& crash = found.crashes[example.first].spec;
     found.examples.push_back({kind, example.first, problem_of_crash(file.with(crash), example.second.client, kind)});
   }
 }
@@ -107,7 +124,6 @@ std::size_t Exploration::harmful_count() const {
 }
 
 std::string Exploration::scenario_text(const CrashScenario& file, const CrashResult& crash) const {
-  const std::string& target = path.participants[crash.point.participant].target;
   std::vector<std::string> expect;
   for (const Figure figure :
        {commits ? Figure::processed_again : Figure::twice, commits ? Figure::never_processed : Figure::missing})
@@ -116,14 +132,14 @@ std::string Exploration::scenario_text(const CrashScenario& file, const CrashRes
     if (const std::string line = count_expectation(harm.figure, harm.client, harm.count);
         std::count(expect.begin(), expect.end(), line) == 0)
       expect.push_back(line);
-  return file.text({target, crash.point.at - kStart, downtime},
-                   say("explore.crash", {{"process", target}, {"phase", phase(crash.point.phase)}}), expect);
+  const std::string name = say("explore.crash", {{"process", crash.spec.target}, {"phase", phase(crash.point.phase)}});
+  return file.text(crash.spec, name, expect);
 }
 
 std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem) {
   const CrashScenario file{plan.file};
   const std::shared_ptr<const Scenario> without_crash = file.without_crash();
-  const std::optional<WorkRound> round = typical_round(without_crash, plan.worker);
+  const std::optional<WorkRound> round = typical_round(without_crash, {plan.worker});
   if (!round) {
     problem = say("explore.no-round", {{"worker", plan.worker}});
     return std::nullopt;
@@ -138,7 +154,7 @@ std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem
   found.faults_removed = file.faults_removed();
   found.path = find_crash_points(without_crash, *round);
   Simulation baseline_run{without_crash};
-  const MemberSpec& member = baseline_run.view().consumer_driver(round->member)->member;
+  const MemberSpec member = baseline_run.view().consumer_driver(round->member)->member;
   found.pipeline = member.pipeline;
   found.deduplicate = member.deduplicate;
   if (!member.pipeline.on())
@@ -150,6 +166,7 @@ std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem
          {{"partition", baseline_run.view().names().name(tp)}, {"first", range.first}, {"last", range.second - 1}}});
   found.baseline = run_to_outcome(baseline_run, plan.worker);
   if (!try_all(plan, file, found)) return std::nullopt;
+  if (commits_in_background(member)) try_covered_record(file, *without_crash, member, found);
   add_examples(file, found);
   return found;
 }

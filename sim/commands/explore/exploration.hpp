@@ -28,6 +28,7 @@ struct ExplorePlan {
 
 struct CrashResult {
   CrashPoint point;
+  CrashSpec spec;
   ProcessingOutcome outcome;
   bool harmful = false;  // a harm has a higher count than without a crash
 };

@@ -113,6 +113,11 @@ class Writer {
                                                 {"begin", clock_text(found_.path.begins)},
                                                 {"end", clock_text(found_.path.ends)},
                                                 {"downtime", found_.downtime}});
+    for (const CrashResult& crash : found_.crashes) {
+      if (crash.point.phase != WorkPhase::covered) continue;
+      method += " " + say("explore.covered", {{"time", clock_text(crash.point.at)}});
+      if (crash.spec.held) method += " " + say("explore.held", {{"process", crash.spec.held->process}});
+    }
     if (found_.faults_removed) method += " " + say("explore.faults-removed");
     if (!found_.baseline.harms.empty())
       method += " " + say("explore.baseline", {{"harms", statements_of(found_.baseline.harms)}});

@@ -50,7 +50,7 @@ class RoundDetector {
     }
     const bool waits =
         driver.work.unprocessed == 0 && driver.step != Step::processing && driver.step != Step::committing;
-    if (!fresh.inputs.empty() || waits) end(event, rounds);
+    if (!fresh.inputs.empty() || waits) end(fresh.inputs.empty() ? event + 1 : event, rounds);
     if (!fresh.inputs.empty()) round_ = std::move(fresh);
   }
 
@@ -65,7 +65,7 @@ class RoundDetector {
       range->second.second = known = last;
     }
     const bool waits = driver.to_process.empty() && driver.step != Step::processing && driver.step != Step::committing;
-    if (!fresh.inputs.empty() || waits) end(event, rounds);
+    if (!fresh.inputs.empty() || waits) end(fresh.inputs.empty() ? event + 1 : event, rounds);
     if (!fresh.inputs.empty()) round_ = std::move(fresh);
   }
 
@@ -112,21 +112,24 @@ std::int64_t WorkRound::records() const {
   return total;
 }
 
-std::optional<WorkRound> typical_round(const std::shared_ptr<const Scenario>& scenario, const std::string& worker) {
+std::optional<WorkRound> typical_round(const std::shared_ptr<const Scenario>& scenario, const RoundChoice& choice) {
   Simulation simulation{scenario};
   simulation.leave_out_latency_parts();
   std::vector<RoundDetector> instances;
   for (const ConsumerDriver& driver : simulation.world().consumers) {
     const GroupSpec& group = scenario->consumers[driver.group];
     const bool pipeline = driver.member.pipeline.on();
-    if (pipeline ? driver.member.pipeline.name == worker && driver.sender.has_value() : group.name == worker)
+    if (!choice.member.empty() && simulation.view().host(driver.host).name != choice.member) continue;
+    if (pipeline ? driver.member.pipeline.name == choice.worker && driver.sender : group.name == choice.worker)
       instances.emplace_back(driver.host, driver.sender.value_or(driver.host), group.one_by_one());
   }
   std::vector<WorkRound> rounds;
-  std::uint64_t traffic_events = 0;
+  std::uint64_t early_events = 0, traffic_events = 0;
   while (rounds.size() < kCandidateRounds && simulation.step()) {
     if (simulation.world().phase == Phase::traffic) traffic_events = simulation.events();
+    if (simulation.now() < choice.from) early_events = simulation.events();
     for (RoundDetector& instance : instances) instance.update(simulation.view(), simulation.events(), rounds);
+    std::erase_if(rounds, [&](const WorkRound& round) { return early_events > 0 && round.begins <= early_events; });
   }
   // No fault can fire after the traffic has ended.
   std::erase_if(rounds, [&](const WorkRound& round) { return round.begins > traffic_events; });

@@ -1,10 +1,12 @@
 # The command `review`: it tries the standard faults on a design, judges the goals, writes the table, and searches
 # for changes that meet the goals.
 kafkasim_module(review
-  DEPENDS judge
-  SOURCES design.cpp design_text.cpp fault_plan.cpp fix_candidates.cpp fix_report.cpp fix_search.cpp record_harms.cpp
-    review.cpp review_cells.cpp review_faults.cpp review_goals.cpp review_json.cpp review_markdown.cpp
-    review_text.cpp target_choice.cpp work_observer.cpp)
+  DEPENDS judge explore
+  SOURCES baseline.cpp commit_exceptions.cpp design.cpp design_text.cpp fault_plan.cpp fix_candidates.cpp
+    fix_report.cpp fix_search.cpp
+    goal_conditions.cpp peak_load.cpp record_flow.cpp record_harms.cpp review.cpp review_cells.cpp review_faults.cpp
+    review_goals.cpp review_json.cpp review_markdown.cpp review_text.cpp reviewed_run.cpp row_runner.cpp
+    steady_traffic.cpp target_choice.cpp work_observer.cpp zone_outage.cpp)
 
 # The playground has no files, so the standard faults are a part of the program.
 set(faults ${PROJECT_SOURCE_DIR}/scenarios/standard-faults.yml)

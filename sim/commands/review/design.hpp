@@ -6,7 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/commands/review/record_flow.hpp"
 #include "sim/commands/review/review_goals.hpp"
+#include "sim/commands/review/steady_traffic.hpp"
 #include "sim/commands/runner/load.hpp"
 
 namespace kafkasim::sim {
@@ -23,25 +25,24 @@ struct Design {
   Node tree;             // that scenario with the variant's settings and its `expect`
   std::vector<ReviewFault> faults;
   std::vector<ReviewGoal> goals;
-  /// Arguments of --set that remove the scenario's own run, and let the producers send without an end.
+  SteadyTraffic traffic;
+  WriterDepths writers;
+  /// Arguments of --set that remove the scenario's own run, and give it that traffic in a running system.
   std::vector<std::string> steady_sets;
-  std::vector<std::string> assumptions;  // what these change in the traffic, as sentences
-  Instant begin{};                       // all clients work from then on
-  Instant end{};                         // of the traffic without a fault
+  Instant begin{};  // the earliest time of a fault
+  Instant end{};    // of the traffic without a fault
   /// The seeds form cycles of this length, beginning with 1. Each run of a cycle has another target and another time.
   std::uint64_t cycle = 3;
+  std::uint64_t seeds = 3;  // the number of runs of a row by default; it is at most `cycle`
 };
+
+/// In `last-copy`, each group that writes has a backlog of this length.
+inline constexpr Duration kWriterBacklog = 2s;
 
 /// Adds the errors of the key `review` to `diagnostics`.
 Design read_design(const ReviewSource& source, const ScenarioPtr& variant, Diagnostics& diagnostics);
 
 /// Throws OutputError if the scenario has nothing that a review can test.
 void require_traffic(const Scenario& scenario);
-
-/// The mean time between two sends of a producer. It is 0 if its rate depends on the cluster.
-Duration send_interval(const ProducerSpec& producer);
-
-/// The producer's rate times `factor`, as a scenario writes it. It is empty if the rate depends on the cluster.
-std::string rate_text(const RateSpec& rate, std::int64_t factor);
 
 }  // namespace kafkasim::sim

@@ -5,8 +5,6 @@
 #include <optional>
 #include <utility>
 
-#include "sim/commands/review/record_harms.hpp"
-#include "sim/commands/review/target_choice.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -16,6 +14,8 @@ namespace {
 
 constexpr Duration kLeastAgeLimit = 1s;
 constexpr const char* kRecoveryWait = "5min";
+// A skipped idle period would move the steps of a member, and its end depends on the timeline.
+constexpr const char* kKeepsIdleTime = "skip.idle=false";
 
 std::string assignment(const std::string& path, const Node& value) {
   return path + "=" + yaml_text(value, YamlStyle::one_line);
@@ -44,6 +44,21 @@ void add_entries(const ReviewFault& fault, const FaultTarget& target, Node& time
   }
 }
 
+// A group is paused later than those that read its output, so that each one has a backlog. A share group has no
+// pause().
+void add_backlog(const Design& design, Instant begin, Duration until, Node& timeline) {
+  for (const GroupSpec& group : design.scenario->consumers) {
+    const auto writer = design.writers.of_groups.find(group.name);
+    if (writer == design.writers.of_groups.end() || group.share()) continue;
+    for (const auto& [verb, at] :
+         {std::pair{"pause", begin - kWriterBacklog * writer->second}, std::pair{"resume", begin + until}}) {
+      Node& entry = timeline.items.emplace_back();
+      set_field(entry, verb, scalar_node(group.name));
+      set_time(entry, at);
+    }
+  }
+}
+
 // The time at the end of a text such as "4s..6s" or "20s from 10s until 50s". It is 0 for other values.
 Duration last_time_in(const Node* node) {
   if (node == nullptr) return {};
@@ -66,7 +81,7 @@ Duration least_duration(const Node& timeline) {
 Node recovery_limits(const Design& design, const Baseline& baseline) {
   const std::vector<std::string> overloaded = overloaded_clients(baseline);
   Node limits;
-  for (const FigureValue& age : baseline.run.figures) {
+  for (const FigureValue& age : baseline.run.outcome.figures) {
     if (age.figure != Figure::peak_age) continue;
     const bool has_normal_age = std::count(overloaded.begin(), overloaded.end(), age.client) == 0;
     const Duration twice = has_normal_age ? (Duration{age.amount} * 2 + 1ms - 1ns) / 1ms * 1ms : Duration{};
@@ -98,73 +113,94 @@ void add_goals(const Design& design, const ReviewFault& fault, const Node* own, 
   if (expect.items.size() > own_lines) plan.sets.push_back(assignment("expect", expect));
 }
 
-FaultPlan steady_plan(const Design& design, const ReviewFault& fault, Duration duration) {
-  FaultPlan plan{design.steady_sets};
+void add_steady_run(const Design& design, const ReviewFault& fault, Duration duration, FaultPlan& plan) {
+  plan.sets = design.steady_sets;
   plan.sets.push_back(assignment("name", scalar_node(design.scenario->name + ": " + fault.label)));
   plan.sets.push_back(assignment("duration", seconds_node(duration)));
   add_goals(design, fault, nullptr, plan);
-  return plan;
 }
 
-FaultPlan plan_with_targets(const Design& design, const ReviewFault& fault, const std::vector<FaultTarget>& targets) {
+// `first` precedes the entries of the fault.
+FaultPlan plan_with_targets(const Design& design, const ReviewFault& fault, const FaultTargets& chosen,
+                            std::vector<Node> first = {}, Duration least = {}) {
   Node timeline;
   timeline.kind = Node::Kind::list;
-  for (const FaultTarget& target : targets) add_entries(fault, target, timeline);
-  FaultPlan plan = steady_plan(design, fault, least_duration(timeline));
+  timeline.items = std::move(first);
+  for (const FaultTarget& target : chosen.targets) add_entries(fault, target, timeline);
+  if (fault.backlog) add_backlog(design, chosen.targets.front().begin, *fault.backlog, timeline);
+  FaultPlan plan = chosen.plan;
+  add_steady_run(design, fault, std::max(least, least_duration(timeline)), plan);
   plan.timeline = yaml_text(timeline, YamlStyle::one_line);
   plan.sets.push_back("timeline=" + plan.timeline);
   return plan;
 }
 
-// Expectations may count the records, so they are judged only with the traffic that the scenario has.
-FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline) {
-  const Scenario& scenario = *design.scenario;
+std::vector<Node> entries_of(const std::optional<HeldRecord>& held, const FaultTarget& target) {
+  return held ? std::vector{held->entry(target.work->name)} : std::vector<Node>{};
+}
+
+}  // namespace
+
+FaultPlan plan_baseline(const Design& design, Instant end) {
+  FaultPlan plan;
+  add_steady_run(design, design.faults.front(), end - kStart, plan);
+  plan.sets.emplace_back("recovery=null");
+  return plan;
+}
+
+FaultPlan plan_draft(const Design& design, const ReviewFault& fault) {
+  return plan_with_targets(design, fault, {{{design.begin}}});
+}
+
+FaultPlan plan_fault(const Design& design, const ReviewFault& fault, const Baseline& baseline,
+                     const FaultTargets& chosen) {
+  if (chosen.targets.empty()) return chosen.plan;
+  FaultPlan plan = plan_with_targets(design, fault, chosen);
+  add_recovery(design, baseline, true, plan);
+  return plan;
+}
+
+FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline, bool extends) {
   FaultPlan plan;
   if (const Node* timeline = design.tree.find("timeline")) plan.timeline = yaml_text(*timeline, YamlStyle::one_line);
-  const bool extends = design.assumptions.empty() && (scenario.expect.empty() || baseline.own_run_is_short);
   if (extends) plan.sets = {"expect=null", "ask=null"};
   add_recovery(design, baseline, extends, plan);
   add_goals(design, fault, extends ? nullptr : design.tree.find("expect"), plan);
   return plan;
 }
 
-}  // namespace
-
-std::vector<std::string> overloaded_clients(const Baseline& baseline) {
-  // A small backlog can grow for a while by chance.
-  std::vector<std::string> clients;
-  for (const std::string& client : baseline.work.overloaded)
-    for (const FigureValue& age : baseline.run.figures)
-      if (age.figure == Figure::peak_age && age.client == client && Duration{age.amount} > kLeastAgeLimit) {
-        clients.push_back(client);
-        break;
-      }
-  return clients;
-}
-
-bool needs_longer_baseline(const Baseline& baseline) {
-  const FigureValue* age = highest_value(baseline.run.figures, Figure::peak_age);
-  return age != nullptr && Duration{age->amount} > kLeastAgeLimit / 4 && overloaded_clients(baseline).empty();
-}
-
-FaultPlan plan_baseline(const Design& design, Instant end) {
-  FaultPlan plan = steady_plan(design, design.faults.front(), end - kStart);
-  plan.sets.emplace_back("recovery=null");
+FaultPlan plan_own_start(const Design& design) {
+  FaultPlan plan;
+  for (const char* key : {"timeline", "expect", "show", "ask", "plots", "challenge", "exercise", "recovery"})
+    plan.sets.push_back(std::string{key} + "=null");
+  if (!design.scenario->duration) plan.sets.push_back(assignment("duration", seconds_node(design.end - kStart)));
   return plan;
 }
 
-FaultPlan plan_draft(const Design& design, const ReviewFault& fault) {
-  return plan_with_targets(design, fault, {{design.begin}});
+// The traffic has room for two transactions, or for two automatic commits.
+FaultPlan plan_step_search(const Design& design, const ReviewFault& fault, const FaultTarget& target,
+                           const std::optional<HeldRecord>& held) {
+  Duration longest_round{};
+  for (const GroupSpec& group : design.scenario->consumers)
+    for (const MemberSpec& member : group.members)
+      if (group.name == target.work->owner)
+        longest_round = std::max({longest_round, member.pipeline.span, member.config.auto_commit_interval});
+  const Duration least = (target.begin - kStart) + (design.end - design.begin) + 2 * longest_round;
+  FaultPlan plan = plan_with_targets(design, fault, {{target}}, entries_of(held, target), least);
+  plan.sets.insert(plan.sets.end(), {"recovery=null", kKeepsIdleTime});
+  return plan;
 }
 
-FaultPlan plan_fault(const Design& design, const ReviewFault& fault, std::span<const Baseline> cycle) {
-  if (fault.kind == ReviewFault::Kind::none) return plan_baseline(design, cycle.back().end);
-  if (fault.kind == ReviewFault::Kind::own_timeline) return plan_own_timeline(design, fault, cycle.back());
-  const FaultTargets chosen = choose_fault_targets(design, fault, cycle);
-  if (chosen.targets.empty()) return {.not_applicable = chosen.not_applicable, .untested = chosen.untested};
-  FaultPlan plan = plan_with_targets(design, fault, chosen.targets);
-  plan.untested = chosen.untested;
-  add_recovery(design, cycle.back(), true, plan);
+FaultPlan plan_step(const Design& design, const ReviewFault& fault, const Baseline& baseline, FaultTargets chosen,
+                    std::size_t index, const HarmfulStep& step) {
+  for (FaultTarget& target : chosen.targets) target.begin = target.work->first_moment(step.crash).value_or(step.crash);
+  chosen.targets.at(index).begin = step.crash;
+  FaultPlan plan = plan_with_targets(design, fault, chosen, entries_of(step.held, chosen.targets.at(index)));
+  add_recovery(design, baseline, true, plan);
+  plan.sets.emplace_back(kKeepsIdleTime);
+  if (step.held)
+    plan.assumption = "An automatic commit of group " + chosen.targets.at(index).work->owner +
+                      " comes while a record is processed. One record takes longer in that run, so that they overlap.";
   return plan;
 }
 

@@ -1,47 +1,38 @@
-// Chooses the targets and the times of a fault for one seed, and writes its run as changes of the scenario.
+// Writes one run of a review as changes of the scenario.
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
+#include <optional>
 #include <span>
-#include <string>
-#include <vector>
 
-#include "sim/commands/review/design.hpp"
-#include "sim/commands/review/work_observer.hpp"
+#include "sim/commands/explore/harmful_steps.hpp"
+#include "sim/commands/review/target_choice.hpp"
 
 namespace kafkasim::sim {
-
-/// What a run without a fault has shown.
-struct Baseline {
-  ObservedRun work;
-  FaultRun run;
-  Instant end = kStart;  // of its traffic
-  /// The scenario's own run meets its expectations, and its traffic ends before the clients have recovered.
-  bool own_run_is_short = false;
-};
-
-struct FaultPlan {
-  std::vector<std::string> sets{};          // plain arguments of --set; empty if there is nothing to run
-  std::string timeline{};                   // as YAML in one line
-  std::vector<std::size_t> goal_of_line{};  // for the run's `expect`
-  std::string not_applicable{};             // the reason, if the design cannot have this fault
-  std::string untested{};                   // the reason, if the fault cannot reach all that it should
-};
 
 /// The run without a fault, with traffic until `end`.
 FaultPlan plan_baseline(const Design& design, Instant end);
 
-/// Whether records wait so long that a short run may have missed their usual peak.
-bool needs_longer_baseline(const Baseline& baseline);
-
 /// An own fault at the earliest time, whether it meets a record or not. It serves only to find errors.
 FaultPlan plan_draft(const Design& design, const ReviewFault& fault);
 
-/// `cycle` has the baselines from the first seed of the cycle to the seed of this run.
-FaultPlan plan_fault(const Design& design, const ReviewFault& fault, std::span<const Baseline> cycle);
+/// A standard or an own fault. The plan has no sets without a target.
+FaultPlan plan_fault(const Design& design, const ReviewFault& fault, const Baseline& baseline,
+                     const FaultTargets& chosen);
 
-/// The clients that fall behind without a fault.
-std::vector<std::string> overloaded_clients(const Baseline& baseline);
+/// The scenario's own run. With `extends`, its traffic lasts until the clients have recovered, and its expectations
+/// are left out, because they may count the records.
+FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline, bool extends);
+
+/// The scenario's own start, without its timeline.
+FaultPlan plan_own_start(const Design& design);
+
+/// The scenario in which harmful_steps() tries the crashes of this target.
+FaultPlan plan_step_search(const Design& design, const ReviewFault& fault, const FaultTarget& target,
+                           const std::optional<HeldRecord>& held);
+
+/// Like plan_fault(), but the target with this index crashes at the step. The others follow, so they cannot move it.
+FaultPlan plan_step(const Design& design, const ReviewFault& fault, const Baseline& baseline, FaultTargets chosen,
+                    std::size_t index, const HarmfulStep& step);
 
 }  // namespace kafkasim::sim

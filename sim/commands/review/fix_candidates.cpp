@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "sim/commands/review/zone_outage.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/whatif/fix_table.hpp"
 #include "sim/commands/whatif/non_default_settings.hpp"
@@ -24,8 +25,8 @@ bool changes_the_test(const std::string& set) {
 bool can_fail_goal(SymptomKind kind, const ReviewGoal& goal) {
   const SymptomSeverity severity = severity_of(kind);
   if (goal.kind == ReviewGoal::Kind::missing) return severity == SymptomSeverity::loss;
-  if (goal.kind == ReviewGoal::Kind::order)
-    return severity == SymptomSeverity::reordering || severity == SymptomSeverity::duplication;
+  if (goal.kind == ReviewGoal::Kind::duplicates) return severity == SymptomSeverity::duplication;
+  if (goal.kind == ReviewGoal::Kind::order) return severity == SymptomSeverity::reordering;
   return severity == SymptomSeverity::delay;
 }
 
@@ -63,6 +64,8 @@ FixCandidates fix_candidates(const WantedRun& failed, std::size_t goal, const Ju
     }
   };
   const DesignReview& reviewed = failed.review->designs[failed.design];
+  if (reviewed.design.faults[failed.id.fault].meets == ReviewFault::Subject::rack)
+    add(0, quorum_changes(scenario->cluster));
   for (const Symptom& asked : symptoms_behind(*result, reviewed.runs.at(failed.id), reviewed.design, goal)) {
     const Answer answer = explain(*result, asked);
     const Symptom& symptom = answer.symptom;

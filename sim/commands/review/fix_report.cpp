@@ -28,8 +28,8 @@ std::string costs_in_row(const ReviewFault& fault, const std::vector<ReviewedRun
   const bool has_fault = fault.kind != ReviewFault::Kind::none;
   std::vector<Figure> figures;
   for (const ReviewedRun& run : after)
-    if (const FigureValue* harm = worst_harm(run.harms))
-      if (std::count(figures.begin(), figures.end(), harm->figure) == 0) figures.push_back(harm->figure);
+    if (const ReviewedHarm* harm = worst_harm(run.harms))
+      if (std::count(figures.begin(), figures.end(), harm->value.figure) == 0) figures.push_back(harm->value.figure);
   if (has_fault)
     figures.insert(figures.end(), {Figure::outage, Figure::pause, Figure::recovery});
   else
@@ -47,8 +47,9 @@ std::string costs_in_row(const ReviewFault& fault, const std::vector<ReviewedRun
 
 std::string fix_heading(const Review& after, const ReviewFix& fix) {
   if (fix.changes.empty())
-    return fix.verdict == RowVerdict::failed ? "No tested change meets a failed goal."
-                                             : "No goal fails, so the design needs no change.";
+    return fix.verdict == RowVerdict::failed   ? "No tested change meets a failed goal."
+           : fix.verdict != RowVerdict::passed ? "No goal fails, but the review has not tested everything."
+                                               : "No goal fails, so the design needs no change.";
   const std::string subject = fix.changes.size() == 1 ? "This change meets " : "These changes meet ";
   const std::string seeds = "the seeds " + std::to_string(fix.seeds.first) + " to " + std::to_string(fix.seeds.second);
   if (fix.verdict == RowVerdict::failed) return subject + "only a part of the goals, with " + seeds + ":";
@@ -78,7 +79,8 @@ std::string effect_of_change(const Design& design, std::size_t fault, std::size_
                              const ReviewedRun& with) {
   const std::string start = design.faults[fault].label + ": ";
   const ReviewGoal& failed = design.goals[goal];
-  if (without.outcome.failures.empty()) return start + "without it, " + without.untested + without.not_applicable;
+  if (without.outcome.failures.empty())
+    return start + "without it, " + without.plan.untested + without.plan.not_applicable;
   const FigureValue* figure = judged_figure(failed, without.outcome.figures, without.harms);
   if (figure == nullptr || (failed.is_about_recovery() && design.faults[fault].kind == ReviewFault::Kind::none))
     return start + "the goal \"" + failed.label + "\" fails without it";
@@ -93,9 +95,7 @@ void judge_fix(const Review& before, Review& after, ReviewFix& fix) {
   DesignReview& changed = after.designs.front();
   const Design& design = changed.design;
   changed.fill_rows(fix.seeds);
-  fix.verdict = after.has(RowVerdict::failed)       ? RowVerdict::failed
-                : after.has(RowVerdict::not_tested) ? RowVerdict::not_tested
-                                                    : RowVerdict::passed;
+  fix.verdict = after.verdict();
   fix.heading = fix_heading(after, fix);
   for (std::size_t goal = 0; goal < design.goals.size(); ++goal) {
     const GoalRow row = changed.goal_row(goal);

@@ -21,7 +21,7 @@ struct GoalFailure {
   std::size_t goal = 0;
   RunId id;
 
-  // A failure without a fault is also in all other rows, so it comes first.
+  // A failure without a fault can be in all other rows too, so it comes first.
   friend bool operator<(const GoalFailure& a, const GoalFailure& b) {
     return std::tuple{a.id.fault > 0, a.goal, a.id} < std::tuple{b.id.fault > 0, b.goal, b.id};
   }
@@ -40,9 +40,9 @@ Shortfall shortfall_of(const ReviewedRun& run, const Design& design, std::size_t
   for (const FailedCondition& failure : run.outcome.failures)
     if (failure.goal == index)
       shortfall = {shortfall.count + 1, shortfall.amount + std::clamp<std::int64_t>(failure.excess, 0, kLongest)};
-  for (const FigureValue& harm : run.harms)
+  for (const ReviewedHarm& harm : run.harms)
     if (judged_figure(goal, {}, {&harm, 1}) != nullptr)
-      shortfall = {shortfall.count + 1, shortfall.amount + harm.amount};
+      shortfall = {shortfall.count + 1, shortfall.amount + harm.value.amount};
   for (const FigureValue& value : run.outcome.figures) {
     if (!goal.is_about_recovery() || value.figure != Figure::recovery) continue;
     shortfall.amount += std::min(value.amount, kLongest);
@@ -143,7 +143,7 @@ class FixSearch {
     const ReviewedRun& run = result(changes, id);
     const ReviewRow& row = original_.designs.front().rows[id.fault];
     const bool was_tested = row.not_applicable.empty() && row.untested().empty();
-    const bool is_no_test = !(run.untested + run.not_applicable).empty() && run.outcome.failures.empty();
+    const bool is_no_test = !(run.plan.untested + run.plan.not_applicable).empty() && run.outcome.failures.empty();
     return was_tested && is_no_test ? Shortfall{1, INT64_MAX} : shortfall_of(run, design_, goal);
   }
 
@@ -166,7 +166,9 @@ class FixSearch {
   // --- Whole reviews
 
   bool is_given_up(std::size_t fault, std::size_t goal) const {
-    return given_up_.contains({fault, goal}) || given_up_.contains({0, goal});
+    // The other rows have only the harms that their faults add.
+    const bool is_in_all_rows = design_.goals[goal].kind >= ReviewGoal::Kind::recovery;
+    return given_up_.contains({fault, goal}) || (is_in_all_rows && given_up_.contains({0, goal}));
   }
 
   // The seeds so far, and at least one cycle that has not guided the search.
@@ -175,7 +177,7 @@ class FixSearch {
     for (const GoalFailure& failure : seen_)
       if (!is_given_up(failure.id.fault, failure.goal) && failure.id.seed <= seeds_.second)
         used = std::max(used, failure.id.seed);
-    seeds_.second = std::max(seeds_.second, used + std::min(design_.cycle, UINT64_MAX - used));
+    seeds_.second = std::max(seeds_.second, used + std::min(design_.seeds, UINT64_MAX - used));
     return seeds_;
   }
 
@@ -216,10 +218,7 @@ class FixSearch {
     for (const RunId id : all_runs(seeds_))
       for (std::size_t goal = 0; goal < design_.goals.size(); ++goal) {
         const ReviewGoal& judged = design_.goals[goal];
-        const std::vector<FigureValue>& figures = result(changes_, id).outcome.figures;
-        const FigureValue* time = judged_figure(judged, figures, {});
-        if (time != nullptr && design_.faults[id.fault].has_steps())
-          time = highest_value(figures, Figure::step_recovery);
+        const FigureValue* time = judged_figure(judged, result(changes_, id).outcome.figures, {});
         if (time != nullptr && Duration{time->amount} > kRecoveryGoal / 2 &&
             judged.applies_to(design_.faults[id.fault]) && !is_given_up(id.fault, goal))
           rows.insert(id.fault);

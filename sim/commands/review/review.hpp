@@ -10,18 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/commands/review/fault_plan.hpp"
+#include "sim/commands/review/baseline.hpp"
 
 namespace kafkasim::sim {
-
-struct ReviewedRun {
-  FaultRun outcome;
-  std::string timeline{};  // as YAML in one line
-  std::string untested{};  // the reason why the run is no full test
-  bool was_run = false;
-  std::vector<FigureValue> harms{};  // see harms_to_records()
-  std::string not_applicable{};      // the reason why the design cannot have the fault
-};
 
 struct RunId {
   std::size_t fault = 0;  // in Design::faults
@@ -32,9 +23,6 @@ struct RunId {
 /// The first and the last seed.
 using SeedRange = std::pair<std::uint64_t, std::uint64_t>;
 
-/// The failed goals decide, then the harm to records, then the recovery, and then all other figures.
-bool is_worse_run(const ReviewedRun& run, const ReviewedRun& other);
-
 enum class RowVerdict : std::uint8_t { pending, not_applicable, passed, not_tested, failed };
 
 /// One design under one fault.
@@ -43,8 +31,10 @@ struct ReviewRow {
   std::vector<ReviewedRun> runs{};  // one for each seed
 
   RowVerdict verdict() const;
-  /// The first reason of a run, or "".
+  /// The first reason of a run, or the topics that no run has struck, or "".
   std::string untested() const;
+  /// What decides the verdict although the design leaves it open, or "".
+  std::string assumption() const;
   /// It is null if none was run.
   const ReviewedRun* worst_run() const;
 };
@@ -59,8 +49,10 @@ struct DesignReview {
   void fill_rows(SeedRange seeds);
   /// The verdict on a goal under each fault.
   GoalRow goal_row(std::size_t goal) const;
-  /// Whether any row has this verdict.
-  bool has(RowVerdict verdict) const;
+  /// Whether no row can check the goal. The last goal needs no row, because the scenario's own run is one.
+  bool is_unchecked(std::size_t goal) const;
+  /// A failed row decides, then a pending one, and then a row or a goal that is not tested.
+  RowVerdict verdict() const;
 };
 
 struct Review {
@@ -69,11 +61,12 @@ struct Review {
   /// The user has not written this design. If it cannot run, its rows are not tested, and nothing is thrown.
   bool is_trial = false;
 
-  bool has(RowVerdict verdict) const;
+  /// As DesignReview::verdict(), for all designs.
+  RowVerdict verdict() const;
 };
 
 struct ReviewChoice {
-  std::optional<SeedRange> seeds{};  // the default is one cycle
+  std::optional<SeedRange> seeds{};  // the default is 1 to Design::seeds
   std::string fault{};  // run only this row and the one without a fault; empty means all
 };
 

@@ -19,8 +19,8 @@ std::vector<FigureValue> figures_of_row(const ReviewRow& row) {
   return figures;
 }
 
-std::vector<FigureValue> harms_of_row(const ReviewRow& row) {
-  std::vector<FigureValue> harms;
+std::vector<ReviewedHarm> harms_of_row(const ReviewRow& row) {
+  std::vector<ReviewedHarm> harms;
   for (const ReviewedRun& run : row.runs) harms.insert(harms.end(), run.harms.begin(), run.harms.end());
   return harms;
 }
@@ -54,14 +54,14 @@ std::vector<const ReviewGoal*> failed_goals(const DesignReview& review, const Re
   return goals;
 }
 
-// The longest step, if the goals judge that and not the whole recovery. That is so for a rolling restart, and for a row
-// that takes longer than the default goal only because its fault has several steps.
+// The longest step, which the goals judge. It is shown for a rolling restart, and if it is much shorter than the whole
+// recovery or on the other side of the default goal.
 const FigureValue* judged_step(const ReviewFault& fault, const std::vector<FigureValue>& figures) {
   const FigureValue *whole = highest_value(figures, Figure::recovery),
                     *step = highest_value(figures, Figure::step_recovery);
   if (whole == nullptr || step == nullptr || step->amount >= whole->amount) return nullptr;
   const bool exceeds_by_steps = Duration{step->amount} <= kRecoveryGoal && Duration{whole->amount} > kRecoveryGoal;
-  return fault.has_steps() || exceeds_by_steps ? step : nullptr;
+  return fault.has_steps() || exceeds_by_steps || step->amount < whole->amount / 4 * 3 ? step : nullptr;
 }
 
 DesignCell recovery_cell(const ReviewFault& fault, const std::vector<FigureValue>& figures,
@@ -88,15 +88,48 @@ std::size_t failed_faults(const GoalRow& goal) {
       std::count_if(goal.cells.begin(), goal.cells.end(), [](const GoalCell& cell) { return cell.failed_seeds > 0; }));
 }
 
+std::string as_sentence(const std::string& reason) { return reason.empty() ? "" : reason + "."; }
+
+// One note for each fault and text. It names the designs unless all have it. Many rows with the same text share a note.
+std::vector<std::string> row_notes(const Review& review, std::string (*text_of)(const ReviewRow&),
+                                   std::size_t most_alike = SIZE_MAX) {
+  struct RowNote {
+    std::string fault, text;
+    std::vector<std::string> designs;
+  };
+  std::vector<RowNote> found;
+  for (const DesignReview& reviewed : review.designs)
+    for (std::size_t i = 0; i < reviewed.rows.size(); ++i) {
+      const std::string text = text_of(reviewed.rows[i]);
+      if (text.empty() || reviewed.rows[i].verdict() == RowVerdict::pending) continue;
+      const std::string& fault = reviewed.design.faults[i].label;
+      auto known = std::find_if(found.begin(), found.end(),
+                                [&](const RowNote& other) { return other.fault == fault && other.text == text; });
+      if (known == found.end()) known = found.insert(known, {fault, text, {}});
+      known->designs.push_back(design_name(review, reviewed));
+    }
+  std::vector<std::string> notes;
+  for (const RowNote& note : found) {
+    const auto alike = static_cast<std::size_t>(std::count_if(found.begin(), found.end(), [&](const RowNote& other) {
+      return other.text == note.text && other.designs == note.designs;
+    }));
+    const std::string designs = note.designs.size() < review.designs.size() ? " (" + joined(note.designs) + ")" : "";
+    const std::string line = (alike > most_alike ? counted_faults(alike) : note.fault) + designs + ": " + note.text;
+    if (std::count(notes.begin(), notes.end(), line) == 0) notes.push_back(line);
+  }
+  return notes;
+}
+
 }  // namespace
 
 std::string counted_faults(std::size_t count) { return std::to_string(count) + (count == 1 ? " fault" : " faults"); }
 
 std::string harm_cell(const ReviewRow& row) {
-  const std::vector<FigureValue> figures = figures_of_row(row), harms = harms_of_row(row);
-  const FigureValue* harm = worst_harm(harms);
+  const std::vector<ReviewedHarm> harms = harms_of_row(row);
+  const ReviewedHarm* harm = worst_harm(harms);
   if (harm == nullptr) return "none";
-  return grouped(harm->amount) + " " + std::string{row_of(harm->figure).word} + client_suffix(figures, *harm);
+  const std::string_view word = harm->is_deduplicated() ? "deduplicated" : row_of(harm->value.figure).word;
+  return grouped(harm->value.amount) + " " + std::string{word} + client_suffix(figures_of_row(row), harm->value);
 }
 
 std::string figure_cell(const ReviewFault& fault, const ReviewRow& row, Figure figure) {
@@ -115,11 +148,11 @@ DesignCell design_cell(const DesignReview& review, std::size_t fault) {
   const ReviewRow& row = review.rows[fault];
   if (row.verdict() == RowVerdict::not_applicable) return {DesignCell::Kind::plain, "does not apply"};
   if (row.verdict() == RowVerdict::pending) return {DesignCell::Kind::plain, "not finished"};
-  const std::vector<FigureValue> figures = figures_of_row(row), harms = harms_of_row(row);
-  const FigureValue* harm = worst_harm(harms);
-  const Harm kind = harm == nullptr ? Harm::none : harm_class(*harm);
-  if (kind < Harm::repeated_work)
-    return {kind == Harm::records_missing ? DesignCell::Kind::missing : DesignCell::Kind::wrong, harm_cell(row)};
+  const std::vector<FigureValue> figures = figures_of_row(row);
+  const std::vector<ReviewedHarm> harms = harms_of_row(row);
+  const ReviewedHarm* harm = worst_harm(harms);
+  if (harm != nullptr && harm->fails_goal())
+    return {harm->kind == HarmKind::missing ? DesignCell::Kind::missing : DesignCell::Kind::wrong, harm_cell(row)};
   if (row.verdict() == RowVerdict::not_tested) return {DesignCell::Kind::not_tested, "not tested"};
   const std::vector<const ReviewGoal*> failed = failed_goals(review, row);
   const auto late =
@@ -164,7 +197,8 @@ std::vector<DesignCell> column_verdicts(const DesignReview& review) {
   std::size_t losses = 0, tested = 0, untested = 0;
   for (std::size_t i = 0; i < review.rows.size(); ++i) {
     const RowVerdict verdict = review.rows[i].verdict();
-    losses += design_cell(review, i).kind == DesignCell::Kind::missing ? 1 : 0;
+    const std::vector<ReviewedHarm> harms = harms_of_row(review.rows[i]);
+    losses += verdict >= RowVerdict::passed && worst_harm(harms, HarmKind::missing) != nullptr ? 1 : 0;
     tested += i > 0 && (verdict == RowVerdict::passed || verdict == RowVerdict::failed) ? 1 : 0;
     untested += verdict == RowVerdict::not_tested ? 1 : 0;
   }
@@ -174,13 +208,15 @@ std::vector<DesignCell> column_verdicts(const DesignReview& review) {
   for (std::size_t i = 0; i < review.design.goals.size(); ++i) {
     const ReviewGoal& goal = review.design.goals[i];
     const std::size_t failed = failed_faults(review.goal_row(i));
+    if (review.is_unchecked(i)) lines.push_back({DesignCell::Kind::not_tested, "no row checks \"" + goal.label + "\""});
     if (failed == 0 || goal.kind == ReviewGoal::Kind::missing) continue;
-    const bool is_order = goal.kind == ReviewGoal::Kind::order;
-    const std::string text = is_order                   ? "duplicates or reorders"
-                             : goal.is_about_recovery() ? "recovers too late"
-                                                        : "fails \"" + goal.label + "\"";
+    const std::string text = goal.kind == ReviewGoal::Kind::duplicates ? "duplicates records"
+                             : goal.kind == ReviewGoal::Kind::order    ? "reorders records"
+                             : goal.is_about_recovery()                ? "recovers too late"
+                                                                       : "fails \"" + goal.label + "\"";
+    const bool is_harm = goal.kind < ReviewGoal::Kind::recovery;
     lines.push_back(
-        {is_order ? DesignCell::Kind::wrong : DesignCell::Kind::late, text + " in " + std::to_string(failed)});
+        {is_harm ? DesignCell::Kind::wrong : DesignCell::Kind::late, text + " in " + std::to_string(failed)});
   }
   if (untested > 0) lines.push_back({DesignCell::Kind::not_tested, "not tested in " + std::to_string(untested)});
   return lines;
@@ -205,6 +241,8 @@ std::vector<GoalSummary> goal_summaries(const DesignReview& review) {
     if (!failed.empty())
       summaries.push_back({RowVerdict::failed, goal.label,
                            failed.size() == 1 ? failed.front() : "in " + counted_faults(failed.size())});
+    else if (review.is_unchecked(i))
+      summaries.push_back({RowVerdict::not_tested, goal.label, "no row checks it"});
     else if (!has_lines || (checked == 0 && !is_open))
       summaries.push_back({RowVerdict::not_applicable, goal.label, "no row checks it"});
     else if (is_open)
@@ -240,28 +278,52 @@ std::string design_name(const Review& review, const DesignReview& design) {
 }
 
 std::vector<std::string> omission_notes(const Review& review, RowVerdict verdict) {
-  struct Omission {
-    std::string fault, reason;
-    std::vector<std::string> designs;
-  };
-  std::vector<Omission> omissions;
+  if (verdict == RowVerdict::not_applicable)
+    return row_notes(review, [](const ReviewRow& row) { return as_sentence(row.not_applicable); });
+  constexpr std::size_t kMostAlike = 2;
+  std::vector<std::string> notes =
+      row_notes(review, [](const ReviewRow& row) { return as_sentence(row.untested()); }, kMostAlike);
   for (const DesignReview& reviewed : review.designs)
-    for (std::size_t i = 0; i < reviewed.rows.size(); ++i) {
-      const ReviewRow& row = reviewed.rows[i];
-      const std::string reason = verdict == RowVerdict::not_applicable ? row.not_applicable : row.untested();
-      if (reason.empty() || row.verdict() == RowVerdict::pending) continue;
-      const std::string& fault = reviewed.design.faults[i].label;
-      auto known = std::find_if(omissions.begin(), omissions.end(),
-                                [&](const Omission& other) { return other.fault == fault && other.reason == reason; });
-      if (known == omissions.end()) known = omissions.insert(known, {fault, reason, {}});
-      known->designs.push_back(design_name(review, reviewed));
+    for (std::size_t goal = 0; goal < reviewed.design.goals.size(); ++goal) {
+      const std::string name = design_name(review, reviewed);
+      if (reviewed.is_unchecked(goal))
+        notes.push_back("The goal \"" + reviewed.design.goals[goal].label + "\"" +
+                        (name.empty() ? "" : " (" + name + ")") + ": none of its rows applies to this design.");
     }
+  return notes;
+}
+
+std::vector<std::string> assumption_notes(const Review& review) {
+  return row_notes(review, [](const ReviewRow& row) { return row.assumption(); });
+}
+
+std::vector<std::string> traffic_notes(const Review& review) {
   std::vector<std::string> notes;
-  notes.reserve(omissions.size());
-  for (const Omission& omission : omissions)
-    notes.push_back(omission.fault +
-                    (omission.designs.size() < review.designs.size() ? " (" + joined(omission.designs) + ")" : "") +
-                    ": " + omission.reason + ".");
+  for (const DesignReview& reviewed : review.designs)
+    for (const std::string& assumption : reviewed.design.traffic.assumptions) {
+      const bool is_common = std::all_of(review.designs.begin(), review.designs.end(), [&](const DesignReview& other) {
+        const std::vector<std::string>& own = other.design.traffic.assumptions;
+        return std::count(own.begin(), own.end(), assumption) > 0;
+      });
+      if (!is_common) notes.push_back(design_name(review, reviewed) + ": " + assumption);
+      if (is_common && &reviewed == review.designs.data()) notes.push_back(assumption);
+    }
+  return notes;
+}
+
+std::vector<std::string> acceptance_notes(const Review& review) {
+  std::set<std::string> groups;
+  for (const DesignReview& reviewed : review.designs)
+    for (const ReviewedHarm& harm : harms_of_row(reviewed.rows.front()))
+      for (const GroupSpec& group : reviewed.design.scenario->consumers)
+        if (harm.fails_goal() && harm.value.figure == Figure::out_of_key_order && group.name == harm.value.client &&
+            !group.prototype.failure.retry_topics.empty())
+          groups.insert(group.name);
+  std::vector<std::string> notes;
+  notes.reserve(groups.size());
+  for (const std::string& group : groups)
+    notes.push_back("Group " + group + " processes a record from a retry topic after later records of its key. To " +
+                    "accept that, write 'order: null' under review.goals.");
   return notes;
 }
 

@@ -49,7 +49,7 @@ struct GoalSummary {
   RowVerdict verdict = RowVerdict::pending;
   std::string label, where;  // "in 4 faults", or the label of the only one
 };
-/// One for each goal. A goal that no row checks has the verdict `not_applicable`.
+/// One for each goal. That of the scenario's expectations is `not_applicable` if there are none.
 std::vector<GoalSummary> goal_summaries(const DesignReview& review);
 
 /// Such as "Orders under 14 faults".
@@ -58,8 +58,14 @@ std::string review_title(const Review& review);
 std::string review_method(const Review& review);
 /// The variant's name, or "" if there is only one design.
 std::string design_name(const Review& review, const DesignReview& design);
-/// One sentence for each row with this verdict, which is `not_tested` or `not_applicable`.
+/// One sentence for each row or goal with this verdict, which is `not_tested` or `not_applicable`.
 std::vector<std::string> omission_notes(const Review& review, RowVerdict verdict);
+/// What decides the verdict of a row although the design leaves it open.
+std::vector<std::string> assumption_notes(const Review& review);
+/// What the review changes in the traffic.
+std::vector<std::string> traffic_notes(const Review& review);
+/// How to accept a harm that follows from the design alone.
+std::vector<std::string> acceptance_notes(const Review& review);
 
 /// As in the JSON and the CSV file.
 std::string_view name(RowVerdict verdict);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <iterator>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -19,6 +20,14 @@ ReviewFault::Subject fault_subject(const std::string& word) {
     if (word == name) return subject;
   INVARIANT(word == "leader", "a standard fault meets a known subject");
   return leader;
+}
+
+bool uses_placeholder(const Node& node, std::string_view word) {
+  return node.text == word ||
+         std::any_of(node.items.begin(), node.items.end(),
+                     [&](const Node& item) { return uses_placeholder(item, word); }) ||
+         std::any_of(node.fields.begin(), node.fields.end(),
+                     [&](const Field& field) { return uses_placeholder(field.value, word); });
 }
 
 std::vector<ReviewFault> read_standard_faults() {
@@ -39,10 +48,22 @@ std::vector<ReviewFault> read_standard_faults() {
     if (const Node* needs = field.value.find("needs"))
       for (const Node& need : needs->items) fault.needs.push_back(need.text);
     fault.is_double = field.value.find("double") != nullptr;
+    fault.backlog = fixed_time(field.value.find("backlog"));
+    fault.tries_each_step = field.value.find("each_step") != nullptr;
     fault.timeline = required("timeline");
+    fault.strikes_topics = uses_placeholder(fault.timeline, "$leader") || uses_placeholder(fault.timeline, "$zone");
     faults.push_back(std::move(fault));
   }
   return faults;
+}
+
+// It stands after the other faults of the clients.
+void add_bursts(const Node& bursts, std::vector<ReviewFault>& faults) {
+  const auto next = std::find_if(faults.begin(), faults.end(), [](const auto& fault) { return fault.is_double; });
+  ReviewFault fault{ReviewFault::Kind::standard, "burst", "The short peaks of the load", std::prev(next)->section,
+                    "short peaks of the load"};
+  fault.timeline = bursts;
+  faults.insert(next, std::move(fault));
 }
 
 void add_own_fault(const Field& field, std::vector<ReviewFault>& faults, Diagnostics& diagnostics) {
@@ -89,9 +110,11 @@ std::string name_of_label(std::string_view label) {
   return name;
 }
 
-std::vector<ReviewFault> review_faults(const Node* own, bool has_own_timeline, Diagnostics& diagnostics) {
+std::vector<ReviewFault> review_faults(const Node* own, const Node& bursts, bool has_own_timeline,
+                                       Diagnostics& diagnostics) {
   static const std::vector<ReviewFault> kStandardFaults = read_standard_faults();
   std::vector<ReviewFault> faults = kStandardFaults;
+  if (!bursts.items.empty()) add_bursts(bursts, faults);
   if (own != nullptr && !own->is_map())
     diagnostics.error(own->place,
                       "'faults' is a map from a label to timeline entries, such as "

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,9 @@ struct ReviewFault {
   std::string name, label, section, short_label;
   Subject meets = Subject::leader;
   Duration after{};
+  std::optional<Duration> backlog{};
+  bool tries_each_step = false;
+  bool strikes_topics = false;  // its target is one broker or one zone, so a run can leave a topic out
   std::vector<std::string> needs{};
   bool is_double = false;
   bool is_removed = false;  // by `null` under `review.faults`
@@ -38,8 +42,10 @@ struct ReviewFault {
 /// The content of scenarios/standard-faults.yml.
 const char* standard_faults_text();
 
-/// The rows of a review, beginning with the one without a fault. `own` is the value of `review.faults`, or null.
-std::vector<ReviewFault> review_faults(const Node* own, bool has_own_timeline, Diagnostics& diagnostics);
+/// The rows of a review, beginning with the one without a fault. `own` is the value of `review.faults`, or null. The
+/// entries of `bursts` are one more standard fault, if there are any.
+std::vector<ReviewFault> review_faults(const Node* own, const Node& bursts, bool has_own_timeline,
+                                       Diagnostics& diagnostics);
 
 /// The name of an own fault, such as "the-database-stalls". Each name is its own name.
 std::string name_of_label(std::string_view label);

@@ -5,8 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "sim/commands/judge/measured_text.hpp"
-#include "sim/commands/review/record_harms.hpp"
+#include "sim/commands/review/goal_conditions.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/scenario/literals/hints.hpp"
@@ -14,34 +13,10 @@
 namespace kafkasim::sim {
 namespace {
 
-// The figure that the first metric of a condition measures, or null.
-const FigureRow* figure_of_condition(const Node& condition) {
-  for (const Field& field : condition.fields) return figure_of_condition(field.value);
-  if (!condition.items.empty()) return figure_of_condition(condition.items.front());
-  ParseError error;
-  const std::optional<Line> line = parse_line(condition.text, error);
-  if (!line) return nullptr;
-  const std::string& metric = first_metric(line->comparison.left).text;
-  const FigureRow* named = find_figure(metric);
-  return named != nullptr ? named : figure_of_metric(metric);
-}
-
-bool is_recovery_time(const FigureRow* figure) {
-  return figure != nullptr && (figure->figure == Figure::recovery || figure->figure == Figure::step_recovery);
-}
-
-// A condition without a fault's name applies wherever its figure is judged.
-bool is_judged_under(const Node& condition, const ReviewFault& fault) {
-  const FigureRow* figure = figure_of_condition(condition);
-  if (fault.is_double) return figure != nullptr && figure->section <= TableSection::order;
-  return fault.kind != ReviewFault::Kind::none || !is_recovery_time(figure);
-}
-
-// A rolling restart lasts as long as its steps, so a bound on the recovery applies to each step, as the default does.
-Node for_each_step(Node condition) {
-  constexpr std::string_view kWhole = "recovery(";
-  if (condition.is_text() && condition.text.starts_with(kWhole)) condition.text.insert(0, "step_");
-  return condition;
+// A condition without a fault's name applies wherever its metrics are judged.
+bool is_judged_under(const ReviewGoal& goal, const Node& condition, const ReviewFault& fault) {
+  if (fault.is_double) return goal.harm() || is_about_records(condition);
+  return fault.kind != ReviewFault::Kind::none || !needs_recovery_time(condition);
 }
 
 class GoalReader {
@@ -106,10 +81,20 @@ std::string ReviewGoal::conditions_text() const {
 
 std::vector<Node> ReviewGoal::conditions_under(const ReviewFault& fault) const {
   std::vector<Node> conditions;
-  for (const Item& item : items)
-    if (item.fault.empty() ? is_judged_under(item.condition, fault) : item.fault == fault.name)
-      conditions.push_back(item.fault.empty() && fault.has_steps() ? for_each_step(item.condition) : item.condition);
+  for (const Item& item : items) {
+    if (item.fault.empty() ? !is_judged_under(*this, item.condition, fault) : item.fault != fault.name) continue;
+    // A fault lasts as long as its steps, so a bound on the recovery applies to each step, as the default does. A goal
+    // that names a rolling restart is about the whole of it.
+    const bool is_about_whole = !item.fault.empty() && fault.has_steps();
+    conditions.push_back(is_about_whole ? item.condition : for_each_step(item.condition));
+  }
   return conditions;
+}
+
+std::optional<HarmKind> ReviewGoal::harm() const {
+  if (name == "missing") return HarmKind::missing;
+  if (name == "duplicates") return HarmKind::duplicates;
+  return name == "order" ? std::optional{HarmKind::order} : std::nullopt;
 }
 
 bool ReviewGoal::applies_to(const ReviewFault& fault) const {
@@ -122,7 +107,8 @@ std::vector<ReviewGoal> review_goals(const Node* own, std::span<const ReviewFaul
                                      Diagnostics& diagnostics) {
   using enum ReviewGoal::Kind;
   std::vector<ReviewGoal> goals{{missing, "missing", "No record is missing"},
-                                {order, "order", "No duplicate, no wrong order"},
+                                {duplicates, "duplicates", "No record is duplicated"},
+                                {order, "order", "No record is out of order"},
                                 {recovery, "recovery", "Recovery within " + std::to_string(kRecoveryGoal / 1s) + " s"}};
   if (own != nullptr && !own->is_map())
     diagnostics.error(own->place,
@@ -135,7 +121,7 @@ std::vector<ReviewGoal> review_goals(const Node* own, std::span<const ReviewFaul
       goals.erase(known);
     } else if (field.value.kind == Node::Kind::nothing) {
       diagnostics.error(field.place, in_quotes(field.key) + " has no conditions, and is no default goal" +
-                                         hint(field.key, {"missing", "order", "recovery"}));
+                                         hint(field.key, {"missing", "duplicates", "order", "recovery"}));
     } else {
       ReviewGoal goal{conditions, field.key, field.key};
       reader.read(field.value, "", goal);
@@ -148,20 +134,21 @@ std::vector<ReviewGoal> review_goals(const Node* own, std::span<const ReviewFaul
 }
 
 const FigureValue* judged_figure(const ReviewGoal& goal, std::span<const FigureValue> figures,
-                                 std::span<const FigureValue> harms) {
-  if (goal.kind == ReviewGoal::Kind::missing) return worst_harm(harms, Harm::records_missing);
-  if (goal.kind == ReviewGoal::Kind::order) return worst_harm(harms, Harm::wrong_data);
-  if (goal.kind == ReviewGoal::Kind::recovery) return highest_value(figures, Figure::step_recovery);
-  return goal.is_about_recovery() ? highest_value(figures, Figure::recovery) : nullptr;
+                                 std::span<const ReviewedHarm> harms) {
+  if (goal.kind < ReviewGoal::Kind::recovery) {
+    const ReviewedHarm* worst = worst_harm(harms, goal.harm());
+    return worst == nullptr ? nullptr : &worst->value;
+  }
+  return goal.is_about_recovery() ? highest_value(figures, Figure::step_recovery) : nullptr;
 }
 
-void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, std::span<const FigureValue> harms,
+void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, std::span<ReviewedHarm> harms,
                    FaultRun& run) {
   // A run whose timeline disturbed nothing has no recovery time to judge.
   if (highest_value(run.figures, Figure::recovery) == nullptr)
     std::erase_if(run.failures, [&](const FailedCondition& failure) {
-      const FigureRow* figure = figure_of_condition(scalar_node(failure.condition));
-      return goals[failure.goal].kind == ReviewGoal::Kind::conditions && is_recovery_time(figure);
+      return goals[failure.goal].kind == ReviewGoal::Kind::conditions &&
+             needs_recovery_time(scalar_node(failure.condition));
     });
   for (std::size_t i = 0; i < goals.size(); ++i) {
     const FigureValue* excess = judged_figure(goals[i], run.figures, harms);
@@ -175,6 +162,11 @@ void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, 
     if (goals[i].applies_to(fault) || (goals[i].kind == ReviewGoal::Kind::recovery && excess->amount == kNotRecovered))
       run.failures.push_back({i, figure_call(excess->figure, excess->client), figure_message(*excess).sentence(), ""});
   }
+  for (ReviewedHarm& harm : harms)
+    harm.is_accepted = harm.kind != HarmKind::repeated_work &&
+                       std::none_of(run.failures.begin(), run.failures.end(), [&](const FailedCondition& failure) {
+                         return goals[failure.goal].harm() == harm.kind;
+                       });
 }
 
 }  // namespace kafkasim::sim

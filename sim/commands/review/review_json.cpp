@@ -12,12 +12,6 @@ namespace {
 constexpr int kReviewFormat = 1;
 constexpr std::string_view kReviewCsvColumns = "design,fault,label,verdict,seed,kind,name,client,unit,value\n";
 
-RowVerdict overall_verdict(const auto& reviewed) {
-  for (const RowVerdict verdict : {RowVerdict::failed, RowVerdict::pending, RowVerdict::not_tested})
-    if (reviewed.has(verdict)) return verdict;
-  return RowVerdict::passed;
-}
-
 bool is_not_recovered(const FigureValue& value) {
   return row_of(value.figure).is_time() && value.amount == kNotRecovered;
 }
@@ -33,8 +27,8 @@ std::string number_of_figure(const FigureValue& value) {
 void write_reviewed_run(JsonWriter& json, const Design& design, const ReviewedRun& run) {
   json.begin_object();
   json.fields({{"seed", JsonText{std::to_string(run.outcome.seed)}},
-               {"timeline", JsonScalar::or_null(run.timeline)},
-               {"not_tested", JsonScalar::or_null(run.untested)}});
+               {"timeline", JsonScalar::or_null(run.plan.timeline)},
+               {"not_tested", JsonScalar::or_null(run.plan.untested)}});
   json.key("failures").list(run.outcome.failures, [&](const FailedCondition& failure) {
     json.record({{"goal", design.goals[failure.goal].name}, {"measured", failure.measured}});
   });
@@ -52,13 +46,14 @@ void write_reviewed_run(JsonWriter& json, const Design& design, const ReviewedRu
 void write_review_row(JsonWriter& json, const DesignReview& review, std::size_t index) {
   const ReviewFault& fault = review.design.faults[index];
   const ReviewRow& row = review.rows[index];
-  const std::string reason = row.not_applicable + row.untested();
+  const std::string reason = row.not_applicable + row.untested(), assumption = row.assumption();
   json.begin_object();
   json.fields({{"fault", fault.name},
                {"label", fault.label},
                {"section", fault.section},
                {"verdict", name(row.verdict())},
-               {"reason", JsonScalar::or_null(reason)}});
+               {"reason", JsonScalar::or_null(reason)},
+               {"assumption", JsonScalar::or_null(assumption)}});
   const DesignCell cell = design_cell(review, index);
   json.key("cell").record({{"kind", name(cell.kind)}, {"text", cell.text}, {"note", JsonScalar::or_null(cell.note)}});
   const bool is_finished = row.verdict() >= RowVerdict::passed;
@@ -114,15 +109,14 @@ void write_review_fix(JsonWriter& json, const ReviewFix& fix) {
 }
 
 std::string csv_lines_of_run(const std::string& start, const Design& design, const ReviewFault& fault,
-                             const ReviewedRun& run) {
+                             const ReviewedRun& run, const std::string& untested) {
   const std::string prefix = start + std::to_string(run.outcome.seed);
-  std::string text = run.untested.empty() ? "" : prefix + ",reason,,,," + csv_field(run.untested) + "\n";
+  std::string text = untested.empty() ? "" : prefix + ",reason,,,," + csv_field(untested) + "\n";
   for (std::size_t goal = 0; goal < design.goals.size(); ++goal) {
-    const bool fails = std::any_of(run.outcome.failures.begin(), run.outcome.failures.end(),
-                                   [&](const FailedCondition& failure) { return failure.goal == goal; });
-    const RowVerdict verdict = fails                  ? RowVerdict::failed
-                               : run.untested.empty() ? RowVerdict::passed
-                                                      : RowVerdict::not_tested;
+    const bool fails = run.fails(goal);
+    const RowVerdict verdict = fails              ? RowVerdict::failed
+                               : untested.empty() ? RowVerdict::passed
+                                                  : RowVerdict::not_tested;
     if (fails || design.goals[goal].applies_to(fault))
       text += prefix + ",goal," + csv_field(design.goals[goal].name) + ",,," + std::string{name(verdict)} + "\n";
   }
@@ -139,13 +133,13 @@ void write_review(JsonWriter& json, const Review& review, const std::optional<Re
   json.begin_object();
   json.fields({{"format", kReviewFormat},
                {"scenario", review.designs.front().design.scenario->name},
-               {"verdict", name(overall_verdict(review))}});
+               {"verdict", name(review.verdict())}});
   json.key("designs").list(review.designs, [&](const DesignReview& reviewed) {
     json.begin_object();
     json.fields({{"variant", JsonScalar::or_null(reviewed.design.scenario->variant)},
                  {"kafka", reviewed.design.scenario->kafka},
-                 {"verdict", name(overall_verdict(reviewed))},
-                 {"assumptions", reviewed.design.assumptions}});
+                 {"verdict", name(reviewed.verdict())},
+                 {"assumptions", reviewed.design.traffic.assumptions}});
     write_review_goals(json.key("goals"), reviewed);
     json.key("rows").begin_array();
     for (std::size_t i = 0; i < reviewed.rows.size(); ++i) write_review_row(json, reviewed, i);
@@ -176,8 +170,14 @@ std::string review_csv(const Review& review) {
       if (row.verdict() < RowVerdict::passed)
         text += start + ",reason,,,," + csv_field(row.not_applicable) + "\n";
       else
-        for (const ReviewedRun& run : row.runs) text += csv_lines_of_run(start, reviewed.design, fault, run);
+        for (const ReviewedRun& run : row.runs)
+          text += csv_lines_of_run(start, reviewed.design, fault, run, row.untested());
     }
+  for (const DesignReview& reviewed : review.designs)
+    for (std::size_t goal = 0; goal < reviewed.design.goals.size(); ++goal)
+      if (reviewed.is_unchecked(goal))
+        text += csv_field(reviewed.design.scenario->variant) + ",,,not_tested,,goal," +
+                csv_field(reviewed.design.goals[goal].name) + ",,,not_tested\n";
   return text;
 }
 

@@ -130,12 +130,24 @@ std::string markdown_goals(const DesignReview& review) {
   return text + "\n";
 }
 
+bool has_pending_rows(const Review& review) {
+  for (const DesignReview& reviewed : review.designs)
+    for (const ReviewRow& row : reviewed.rows)
+      if (row.verdict() == RowVerdict::pending) return true;
+  return false;
+}
+
+std::string markdown_assumptions(const Review& review) {
+  const std::vector<std::string> notes = assumption_notes(review);
+  return notes.empty() ? "" : "## What was assumed\n\n" + markdown_list(notes);
+}
+
 std::string markdown_omissions(const Review& review) {
   std::vector<std::string> notes = omission_notes(review, RowVerdict::not_tested);
   for (const std::vector<std::string>& more :
-       {omission_notes(review, RowVerdict::not_applicable), review.designs.front().design.assumptions})
+       {omission_notes(review, RowVerdict::not_applicable), traffic_notes(review)})
     notes.insert(notes.end(), more.begin(), more.end());
-  if (review.has(RowVerdict::pending)) notes.emplace_back("The review was stopped before all rows were finished.");
+  if (has_pending_rows(review)) notes.emplace_back("The review was stopped before all rows were finished.");
   notes.emplace_back("Other faults, other lengths and other combinations of faults.");
   notes.emplace_back("Your hardware and your application's code. The figures come from a model of Kafka.");
   return "## What was not tested\n\n" + markdown_list(notes);
@@ -167,7 +179,7 @@ std::string review_markdown(const Review& review, const std::optional<ReviewFix>
           "partition. Recovery is the time from the start of a fault until the clients have caught up. A rolling "
           "restart is judged per step. A wait below 1 s is a dash. The times of a double fault are in parentheses, and "
           "are not judged. A record that is processed again fails no default goal, so the consumers must tolerate "
-          "it.\n\n";
+          "it. A fault's row has only the harm that the fault adds.\n\n";
   if (!picture.empty()) text += "![The table as a picture](" + link_target(picture) + ")\n\n";
   text += markdown_designs(review);
   if (review.designs.size() > 1) text += markdown_comparison(review);
@@ -176,6 +188,7 @@ std::string review_markdown(const Review& review, const std::optional<ReviewFix>
     text += "## Faults and goals" + escaped_for_markdown(name.empty() ? "" : ": " + name) + "\n\n" +
             markdown_goals(reviewed) + markdown_faults(reviewed);
   }
+  text += markdown_list(acceptance_notes(review)) + markdown_assumptions(review);
   if (fix) text += markdown_fix(*fix);
   return text + markdown_omissions(review) + "This command repeats the review:\n\n    " + printable_line(command) +
          "\n";

@@ -1,6 +1,7 @@
 #include "sim/commands/review/review_text.hpp"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -80,7 +81,12 @@ std::string one_design_text(const Review& review, const Style& style) {
       goals.push_back({verdict_mark(summaries[i].verdict), {summaries[i].label}, {summaries[i].where}});
   constexpr const char* kLegend =
       "      A time in parentheses is not judged. A record that is processed again fails no default goal.";
-  return grid_text(std::move(rows), 3, style) + style(Colour::dim, kLegend) + "\n\n" +
+  const std::vector<ReviewedRun>& without_fault = reviewed.rows.front().runs;
+  const bool has_usual_harm = std::any_of(without_fault.begin(), without_fault.end(),
+                                          [](const ReviewedRun& run) { return !run.harms.empty(); });
+  const std::string legend =
+      kLegend + std::string{has_usual_harm ? "\n      A fault's row has only the harm that the fault adds." : ""};
+  return grid_text(std::move(rows), 3, style) + style(Colour::dim, legend) + "\n\n" +
          grid_text(std::move(goals), SIZE_MAX, style);
 }
 
@@ -159,6 +165,22 @@ std::vector<std::string> condition_notes(const Review& review) {
   return notes;
 }
 
+// Each warning about a goal stands once, with the first row that has it.
+std::vector<ShownWarning> goal_warnings(const Review& review) {
+  std::vector<ShownWarning> warnings;
+  std::set<std::string> known;
+  for (const DesignReview& reviewed : review.designs)
+    for (const auto& [id, run] : reviewed.runs)
+      for (const auto& [index, warning] : run.goal_warnings) {
+        const ReviewGoal& goal = reviewed.design.goals[index];
+        const Place& place = goal.items.front().condition.place;
+        if (known.insert(goal.name + " " + std::string{warning.problem.id()}).second)
+          warnings.push_back({{review.source.file, place.line, place.column},
+                              "in the row '" + reviewed.design.faults[id.fault].label + "': " + warning.text()});
+      }
+  return warnings;
+}
+
 // An effect stands beside its change, unless a change takes half of the line.
 std::string fix_text(const ReviewFix& fix, std::size_t columns) {
   std::size_t widest = 0;
@@ -185,10 +207,11 @@ std::string review_text(const Review& review, const TextOptions& options) {
                      style(Colour::dim, "(" + printable_line(review_method(review)) + ")") + "\n\n";
   text += review.designs.size() == 1 ? one_design_text(review, style) : designs_text(review, options);
   text += notes_text("Failed conditions", condition_notes(review), options.columns);
+  text += notes_text("Harm without a fault", acceptance_notes(review), options.columns);
   text += notes_text("Not tested", omission_notes(review, RowVerdict::not_tested), options.columns);
   text += notes_text("Does not apply", omission_notes(review, RowVerdict::not_applicable), options.columns);
-  text += notes_text("Assumed in all rows but the scenario's own run", review.designs.front().design.assumptions,
-                     options.columns);
+  text += notes_text("Assumed in single rows", assumption_notes(review), options.columns);
+  text += notes_text("Assumed in all rows but the scenario's own run", traffic_notes(review), options.columns);
   return text;
 }
 
@@ -210,7 +233,7 @@ std::string worst_run_options(const Review& review) {
   const ReviewedRun* worst = nullptr;
   std::string fault;
   for (std::size_t i = 0; i < chosen->rows.size(); ++i) {
-    // A failure without a fault is also in all other rows.
+    // A failure without a fault is the first to repair.
     if (chosen->rows[i].verdict() != RowVerdict::failed || fault == kNoFault) continue;
     const ReviewedRun* run = chosen->rows[i].worst_run();
     if (worst == nullptr || is_worse_run(*run, *worst))
@@ -222,7 +245,7 @@ std::string worst_run_options(const Review& review) {
 }
 
 std::string review_warning_lines(const Review& review) {
-  std::vector<ShownWarning> warnings;
+  std::vector<ShownWarning> warnings = goal_warnings(review);
   for (const DesignReview& reviewed : review.designs)
     for (std::size_t i = 0; i < reviewed.rows.size(); ++i) {
       const ReviewFault& fault = reviewed.design.faults[i];

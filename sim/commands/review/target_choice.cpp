@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/commands/review/zone_outage.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
@@ -18,6 +19,8 @@ constexpr Duration kBeginDistance = 1700ms;
 constexpr std::size_t kBeginCount = 3;
 // A rate that is doubled for 20 s adds no record if the sends are farther apart.
 constexpr Duration kMaxIntervalToDouble = 20s;
+// A record that comes this soon after the begin still finds the failed broker as its leader.
+constexpr Duration kShortestStrike = 5s;
 
 bool is_coordinator_topic(const std::string& topic) { return topic.starts_with("__"); }
 
@@ -27,8 +30,8 @@ class TargetChooser {
       : design_{design}, fault_{fault}, cycle_{cycle}, work_{cycle.back().work} {}
 
   FaultTargets choose() {
-    chosen_.not_applicable = missing_part();
-    if (!chosen_.not_applicable.empty()) return chosen_;
+    chosen_.plan.not_applicable = missing_part();
+    if (!chosen_.plan.not_applicable.empty()) return chosen_;
     switch (fault_.meets) {
       case ReviewFault::Subject::leader:
       case ReviewFault::Subject::rack:
@@ -41,7 +44,7 @@ class TargetChooser {
         add_producers();
         break;
     }
-    if (!chosen_.targets.empty() || !chosen_.untested.empty()) chosen_.not_applicable.clear();
+    if (!chosen_.targets.empty() || !chosen_.plan.untested.empty()) chosen_.plan.not_applicable.clear();
     return chosen_;
   }
 
@@ -59,7 +62,7 @@ class TargetChooser {
     if (needs("racks") && cluster.racks.empty()) return "the brokers have no racks";
     if (fault_.meets == ReviewFault::Subject::member && work_.groups.empty()) return "there is no group or pipeline";
     const auto is_replicated = [](const ObservedWork& partition) {
-      return partition.replicas > 1 && !is_coordinator_topic(partition.owner);
+      return partition.replicas.size() > 1 && !is_coordinator_topic(partition.owner);
     };
     const bool has_records = std::any_of(work_.partitions.begin(), work_.partitions.end(),
                                          [](const ObservedWork& work) { return !is_coordinator_topic(work.owner); });
@@ -70,14 +73,22 @@ class TargetChooser {
   }
 
   void note_untested(std::string reason) {
-    if (chosen_.untested.empty()) chosen_.untested = std::move(reason);
+    if (chosen_.plan.untested.empty()) chosen_.plan.untested = std::move(reason);
+  }
+
+  // With a backlog, a group writes those records under the fault that it would have written before the begin.
+  int depth_of(const ObservedWork& work) const {
+    const auto found = design_.writers.of_topics.find(work.owner);
+    return fault_.backlog && found != design_.writers.of_topics.end() ? found->second : 0;
   }
 
   // The begin with which the fault meets a record of this work in that run of the cycle.
   std::optional<Instant> begin_for(const ObservedWork& work, std::size_t run) const {
     const Instant earliest = design_.begin + kBeginDistance * static_cast<std::int64_t>(run % kBeginCount);
-    const std::optional<Instant> moment = work.first_moment(earliest + fault_.after);
-    return moment ? std::optional{*moment - fault_.after} : std::nullopt;
+    const int depth = depth_of(work);
+    const Duration offset = depth == 0 ? fault_.after : kWriterBacklog * (1 - depth) - kWriterBacklog / 4;
+    const std::optional<Instant> moment = work.first_moment(earliest + offset);
+    return moment ? std::optional{*moment - offset} : std::nullopt;
   }
 
   // A broker or a rack.
@@ -85,27 +96,55 @@ class TargetChooser {
     return fault_.meets == ReviewFault::Subject::rack ? partition.rack : partition.broker;
   }
 
-  // Each topic comes first, and then each machine. The last run of a cycle strikes a coordinator if none has so far.
-  const ObservedWork* pick_partition(std::size_t run, Picks& picks) const {
+  bool can_strike(const ObservedWork& partition) const { return !needs("replicas") || partition.replicas.size() > 1; }
+
+  // Whether the fault of `target` does the same to another partition while that has a record.
+  bool also_strikes(const ObservedWork& target, Instant begin, const ObservedWork& partition) const {
+    const auto has_record = [&](Duration from, Duration to) {
+      return partition.first_moment(begin + from).value_or(kNever) <= begin + to;
+    };
+    if (!fault_.backlog) return machine_of(partition) == machine_of(target) && has_record({}, kShortestStrike);
+    // Its other replicas shut down too, so the target's leader becomes its last one.
+    const bool has_one_replica_left = partition.replicas.contains(target.broker) &&
+                                      std::includes(target.replicas.begin(), target.replicas.end(),
+                                                    partition.replicas.begin(), partition.replicas.end());
+    const int depth = depth_of(partition);
+    const Duration end_of_backlog = kWriterBacklog * (1 - depth);
+    return has_one_replica_left && (depth == 0 ? has_record(*fault_.backlog, fault_.after)
+                                               : has_record(end_of_backlog - kWriterBacklog / 2, end_of_backlog));
+  }
+
+  std::set<std::string> topics_struck_with(const ObservedWork& target, std::size_t run) const {
+    std::set<std::string> topics{target.owner};
+    const Instant begin = begin_for(target, run).value_or(kStart);
+    for (const ObservedWork& partition : cycle_[run].work.partitions)
+      if (also_strikes(target, begin, partition)) topics.insert(partition.owner);
+    return topics;
+  }
+
+  // A topic that no run has struck comes first, and then a zone that the design depends on. After that, the runs take
+  // each topic and each machine in turn. The last run strikes a coordinator if none has so far, and each run does if a
+  // coordinator has no other replica.
+  const ObservedWork* pick_partition(std::size_t run, Picks& picks, const std::set<std::string>& struck) const {
     const std::vector<ObservedWork>& partitions = cycle_[run].work.partitions;
+    std::set<std::string> coordinators, critical;
+    if (fault_.meets == ReviewFault::Subject::rack) critical = critical_zones(*design_.scenario, cycle_[run].work);
     std::map<std::string, std::int64_t> load;
-    std::set<std::string> coordinators;
-    bool has_unpicked_topic = false;
     for (const ObservedWork& partition : partitions) {
-      const bool is_picked = picks[partition.owner] > 0;
-      if (is_coordinator_topic(partition.owner)) {
-        if (!is_picked && !needs("replicas")) coordinators.insert(machine_of(partition));
-      } else {
+      const bool is_due = run + 1 == design_.seeds && picks[partition.owner] == 0;
+      const bool is_alone = partition.replicas.size() == 1 && design_.scenario->cluster.brokers > 1;
+      if (!is_coordinator_topic(partition.owner))
         load[machine_of(partition)] += partition.records;
-        has_unpicked_topic = has_unpicked_topic || !is_picked;
-      }
+      else if ((is_due || is_alone) && !needs("replicas"))
+        coordinators.insert(machine_of(partition));
     }
-    const bool wants_coordinator = run + 1 == design_.cycle && !has_unpicked_topic;
     const auto rank = [&](const ObservedWork& partition) {
       const std::string& machine = machine_of(partition);
-      const bool is_coordinator = coordinators.contains(machine);
-      return std::tuple{wants_coordinator && !is_coordinator,
-                        is_coordinator_topic(partition.owner),
+      const bool is_internal = is_coordinator_topic(partition.owner);
+      return std::tuple{is_internal || struck.contains(partition.owner),
+                        !critical.contains(machine),
+                        !coordinators.contains(machine),
+                        is_internal,
                         picks[partition.owner],
                         picks["on " + machine],
                         picks[partition.name],
@@ -114,9 +153,8 @@ class TargetChooser {
     };
     const ObservedWork* best = nullptr;
     for (const ObservedWork& partition : partitions) {
-      if (!begin_for(partition, run) || (needs("replicas") && partition.replicas < 2)) continue;
-      if (is_coordinator_topic(partition.owner) && !(wants_coordinator && coordinators.contains(machine_of(partition))))
-        continue;
+      if (!begin_for(partition, run) || !can_strike(partition)) continue;
+      if (is_coordinator_topic(partition.owner) && !coordinators.contains(machine_of(partition))) continue;
       if (best == nullptr || rank(partition) < rank(*best)) best = &partition;
     }
     if (best == nullptr) return nullptr;
@@ -126,33 +164,36 @@ class TargetChooser {
     return best;
   }
 
-  // Controllers without a rack are taken to be in different zones, so one of a quorum fails.
-  Node zone_machines(const std::string& rack) const {
+  Node zone_machines(const std::string& rack) {
+    const ZoneOutage outage = zone_outage(design_.scenario->cluster, work_, rack, cycle_.size() - 1);
+    chosen_.plan.assumption = outage.assumption;
     Node machines;
     machines.kind = Node::Kind::list;
-    std::vector<std::string> voters;
-    for (const ObservedMachine& machine : work_.machines)
-      if (machine.rack == rack)
-        machines.items.push_back(scalar_node(machine.name));
-      else if (machine.is_voter && machine.rack.empty())
-        voters.push_back(machine.name);
-    if (voters.size() > 1) machines.items.push_back(scalar_node(voters[(cycle_.size() - 1) % voters.size()]));
+    for (const std::string& machine : outage.machines) machines.items.push_back(scalar_node(machine));
     return machines;
   }
 
   void add_leader() {
     Picks picks;
+    std::set<std::string> struck;
     const ObservedWork* partition = nullptr;
-    for (std::size_t run = 0; run < cycle_.size(); ++run) partition = pick_partition(run, picks);
+    for (std::size_t run = 0; run < cycle_.size(); ++run) {
+      partition = pick_partition(run, picks, struck);
+      if (partition != nullptr) struck.merge(topics_struck_with(*partition, run));
+    }
     const std::optional<Instant> begin = partition ? begin_for(*partition, cycle_.size() - 1) : std::nullopt;
     if (!begin) return note_untested("no leader got a record");
+    chosen_.plan.struck_topics = topics_struck_with(*partition, cycle_.size() - 1);
+    for (const ObservedWork& other : work_.partitions)
+      if (fault_.strikes_topics && !is_coordinator_topic(other.owner) && can_strike(other))
+        chosen_.plan.topics.insert(other.owner);
     // A scenario can name a coordinator's partition only if it declares that topic.
     const std::string leader =
         is_coordinator_topic(partition->owner) ? partition->broker : "leader of " + partition->name;
-    chosen_.targets.push_back({*begin,
-                               {{"$leader", scalar_node(leader)},
-                                {"$followers", scalar_node("followers of " + partition->name)},
-                                {"$zone", zone_machines(partition->rack)}}});
+    std::map<std::string, Node> words{{"$leader", scalar_node(leader)},
+                                      {"$followers", scalar_node("followers of " + partition->name)}};
+    if (fault_.meets == ReviewFault::Subject::rack) words["$zone"] = zone_machines(partition->rack);
+    chosen_.targets.push_back({*begin, std::move(words), partition});
   }
 
   const ObservedWork* pick_instance(std::vector<ObservedWork> ObservedRun::*list, const std::string& client) const {
@@ -171,7 +212,7 @@ class TargetChooser {
   void add_target(const ObservedWork& work, std::map<std::string, Node> words) {
     const std::optional<Instant> begin = begin_for(work, cycle_.size() - 1);
     INVARIANT(begin.has_value(), "a chosen target has a record");
-    chosen_.targets.push_back({*begin, std::move(words)});
+    chosen_.targets.push_back({*begin, std::move(words), &work});
   }
 
   void add_member(const std::string& group) {
@@ -187,8 +228,9 @@ class TargetChooser {
 
   void add_producers() {
     std::set<std::string> done;
-    chosen_.not_applicable = needs("rate") ? "no producer has a fixed rate" : "no producer waits for acknowledgements";
-    for (const ProducerSpec& spec : design_.scenario->producers) {
+    chosen_.plan.not_applicable =
+        needs("rate") ? "no producer has a fixed rate" : "no producer waits for acknowledgements";
+    for (const ProducerSpec& spec : design_.traffic.producers) {
       const std::string name = without_instance(spec.name), rate = rate_text(spec.rate, 2);
       const bool is_active = !spec.pipeline.empty() || (spec.rate.kind != RateSpec::Kind::none && !spec.manual_start);
       if (!is_active || (needs("rate") && rate.empty()) || (needs("acks") && spec.config.acks == Acks::none)) continue;

@@ -3,25 +3,27 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
 
-#include "sim/commands/review/fault_plan.hpp"
+#include "sim/commands/review/baseline.hpp"
 
 namespace kafkasim::sim {
 
 struct FaultTarget {
   Instant begin{};
   std::map<std::string, Node> words{};  // the values of $leader and the other words of standard-faults.yml
+  const ObservedWork* work = nullptr;   // in the last baseline
 };
 
 struct FaultTargets {
-  std::vector<FaultTarget> targets{};        // one, or one for each group or producer
-  std::string not_applicable{}, untested{};  // as in FaultPlan
+  std::vector<FaultTarget> targets{};  // one, or one for each group or producer
+  FaultPlan plan{};                    // without its sets and its timeline
 };
 
-/// `cycle` is as for plan_fault().
+/// `cycle` has the baselines from the first seed of the cycle to the seed of this run.
 FaultTargets choose_fault_targets(const Design& design, const ReviewFault& fault, std::span<const Baseline> cycle);
 
 }  // namespace kafkasim::sim

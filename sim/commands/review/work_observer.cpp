@@ -43,8 +43,9 @@ void WorkObserver::executing(const World& world, std::uint64_t /*number*/, const
 
 void WorkObserver::list_machines(const World& world) {
   for (const Host& host : View{world}.hosts()) {
-    if (host.role == Role::broker || host.role == Role::controller || host.role == Role::consumer)
-      run_.machines.push_back({host.name, host.rack, host.voter});
+    const bool is_voter = host.voter || host.role == Role::zookeeper;
+    if (is_voter || host.role == Role::broker || host.role == Role::consumer)
+      run_.machines.push_back({host.name, host.rack, is_voter});
     const std::string group = without_instance(host.name);
     if (host.role == Role::consumer && std::count(run_.groups.begin(), run_.groups.end(), group) == 0)
       run_.groups.push_back(group);
@@ -86,7 +87,7 @@ void WorkObserver::noted(const World& world, HostIndex who, const Note& note) {
       work = {view.names().name(appended->partition), view.names().topic(appended->partition.topic)};
       work.broker = host.name;
       work.rack = host.rack;
-      work.replicas = partition->replicas.size();
+      for (const BrokerId replica : partition->replicas) work.replicas.insert(view.broker_host(replica)->name);
     }
     add_moment(work, view.now(), appended->to.value() - appended->from.value());
   } else {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,7 +22,7 @@ struct ObservedWork {
   std::vector<Instant> moments{};  // ascending
   // Of a partition:
   std::string broker{}, rack{};  // of its leader
-  std::size_t replicas = 0;
+  std::set<std::string> replicas{};  // the brokers
   // Of a member:
   Duration process{};  // the mean for each record
 
@@ -30,12 +31,12 @@ struct ObservedWork {
 
 struct ObservedMachine {
   std::string name, rack;
-  bool is_voter = false;
+  bool is_voter = false;  // of the controller quorum, or a ZooKeeper server
 };
 
 struct ObservedRun {
   std::vector<ObservedWork> partitions, members, producers;  // those that had records
-  std::vector<ObservedMachine> machines;                     // the brokers, controllers and members
+  std::vector<ObservedMachine> machines;                     // the brokers, voters and members
   std::vector<std::string> groups;                           // also those without records
   std::vector<std::string> overloaded;                       // the clients whose waiting records grow all the time
 };

@@ -178,6 +178,8 @@ constexpr Template kCommandTemplates[] = {
     {"explore.method",
      "The test covers one processing round:[ {inputs},] from {begin} to {end}. After each event of that round, it "
      "crashes the process that handled the event and restarts it {downtime} later."},
+    {"explore.covered", "One more crash follows the automatic commit at {time}."},
+    {"explore.held", "The last record before that commit takes {process}, so that the two overlap."},
     {"explore.faults-removed", "The scenario's own faults are not injected."},
     {"explore.baseline", "Without a crash, {harms}. Only higher counts are reported."},
     {"explore.table-corner", "crashed process:"},
@@ -208,6 +210,7 @@ constexpr Template kCommandTemplates[] = {
     {"explore.phase.commit-none-processed", "offset commit sent, none processed"},
     {"explore.phase.commit-some-processed", "offset commit sent, some processed"},
     {"explore.phase.commit-all-processed", "all processed, offset commit sent"},
+    {"explore.phase.covered", "automatic commit stored, not all processed"},
     {"explore.next.run", "runs one of these crashes"},
     {"explore.next.out", "writes a scenario file for each crash"},
     {"explore.no-round", "'{worker}' does not finish a processing round in this scenario, so there is nothing to test"},

@@ -188,6 +188,8 @@ std::span<const Template> why_templates() {
 
       {"risk.false-failover",
        "a short broker session turns a garbage collection pause or a brief network fault into a needless failover"},
+      {"risk.quorum", "each further voter needs a machine in another zone"},
+      {"risk.third-zone", "one controller needs a machine in a third zone, and the quorum depends on the links to it"},
       {"risk.late-failover", "a longer broker session delays the failover after a crash"},
       {"risk.false-rebalance",
        "a short session turns a brief pause of a healthy consumer into a rebalance, with redeliveries"},

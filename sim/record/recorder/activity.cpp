@@ -63,7 +63,7 @@ std::optional<std::pair<Wait, Instant>> activity_of(const World& world, const Co
   if (driver.step == Step::listening) return state(WaitKind::listener, driver.poll_began);
   if (consumer->call().kind == core::consumer::ApplicationCall::Kind::commit_sync)
     return state(WaitKind::committing, consumer->call().deadline - consumer->config().default_api_timeout);
-  if (driver.step == Step::processing || driver.step == Step::idle) {
+  if (driver.step == Step::processing || driver.step == Step::idle || driver.planned_commit) {
     const bool retries = retries_a_record(driver);
     auto busy = state(retries ? WaitKind::retrying_record : WaitKind::processing,
                       std::max(driver.processing_began, driver.poll_began));

@@ -197,7 +197,8 @@ void History::on(HostIndex who, const PositionSet& note, Instant now) {
     // What a partition held before the group came was never meant for it; of one that was added later, all is. Whoever
     // would begin at the beginning and seeks elsewhere passes over what lies between.
     const bool passes_over = !fresh && note.why == PositionSet::Why::seek;
-    group->began[note.partition] = partition.created > group->reads_since || passes_over ? 0 : note.position.value();
+    const bool is_added = partition.created > std::max(group->reads_since, kStart);
+    group->began[note.partition] = is_added || passes_over ? 0 : note.position.value();
     group->began_after[note.partition] = partition.appends;
   }
   const std::int64_t before = standing.known ? standing.next : group->began[note.partition];

@@ -40,6 +40,8 @@ Program make_consumer(World& world, Host& host) {
   const std::vector<NodeId> bootstrap = bootstrap_of(world, group.bootstrap);
   ConsumerConfig config = consumer_settings(host, driver.member);
   if (world.scenario().rules.simplified.every_poll_notifies) config.client.rules.poll_may_skip_notification = false;
+  // The group has read the earlier records. warm_up() restores the policy at time 0.
+  if (world.scenario().is_running && world.now() < kStart) config.auto_offset_reset = OffsetReset::latest;
   if (!group.assign.empty()) {
     std::vector<TopicPartition> partitions;
     for (const AssignedPartition& assigned : group.assign)

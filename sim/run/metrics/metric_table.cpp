@@ -102,8 +102,10 @@ std::vector<HostIndex> producers_of(const Asked& asked) {
 std::int64_t records_not_taken(const View& view, HostIndex producer) {
   if (view.producer_driver(producer) == nullptr) return 0;  // a real application
   const ProducerDriver& driver = *view.producer_driver(producer);
+  const std::optional<Duration>& duration = view.scenario().duration;
+  const Instant until = duration ? std::min(view.now(), kStart + *duration) : view.now();
   return view.history().producer(producer)->not_taken + held_up_by_hand(driver) +
-         held_up(view.host(producer), view.scenario().producers[driver.spec], driver, view.now());
+         held_up(view.host(producer), view.scenario().producers[driver.spec], driver, until);
 }
 
 Value per_second(std::int64_t records, Instant from, Instant to) {

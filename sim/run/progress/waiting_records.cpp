@@ -196,7 +196,12 @@ Instant GroupWaits::oldest_in_log(const View& view, const GroupProgress& progres
   if (sent == kNever) return kNever;
   partition.examined = std::max(partition.examined, next);
   partition.newest = std::max(partition.newest, sent);
-  return std::min(sent, oldest_late_record(view, *log, partition));
+  // The delay of a retry topic is no wait. It would raise the group's normal age, and so hide a real backlog.
+  Duration delay{};
+  const MemberSpec& member = view.scenario().consumers[static_cast<std::size_t>(id_.value())].prototype;
+  for (const RetryTopic& retry : member.failure.retry_topics)
+    if (retry.topic == view.names().topic(partition.id.topic)) delay = retry.delay;
+  return later(std::min(sent, oldest_late_record(view, *log, partition)), delay);
 }
 
 // A producer that recovers from an outage appends old records behind the backlog of the other producers.

@@ -536,10 +536,11 @@ World build_world(std::shared_ptr<const Scenario> scenario) {
     extend_timeline(world, std::move(scenario));
     return world;
   }
-  for (const Duration length : kWarmUpTimes) {
+  const std::vector<Duration> lengths = warm_up_times(*scenario);
+  for (const Duration length : lengths) {
     Builder builder{scenario, scenario->starts_warm ? kStart - length : kStart};
     build_processes(builder);
-    if (scenario->starts_warm && !warm_up(builder.world, length == kWarmUpTimes.back())) continue;
+    if (scenario->starts_warm && !warm_up(builder.world, length == lengths.back())) continue;
     begin_alerts(builder.world);
     begin_timeline(builder.world);
     return std::move(builder.world);

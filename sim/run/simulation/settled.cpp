@@ -111,10 +111,16 @@ struct Pending {
     }
   }
 
+  // A producer that was blocked when the traffic ended may still have to send the records that were due.
+  bool has_due_records(const Host& host) const {
+    const ProducerDriver* driver = view.producer_driver(host.index);
+    return world.phase != Phase::traffic && driver != nullptr && !driver->stopped;
+  }
+
   void producers() {
     for (const Host& host : world.hosts)
       if (const core::Producer* producer = host.producer();
-          producer != nullptr && !producer->closed() && !producer->quiescent())
+          producer != nullptr && !producer->closed() && (!producer->quiescent() || has_due_records(host)))
         found.push_back({"summary.pending.unacknowledged", {{"producer", host.name}}});
     for (const ProducerDriver& driver : world.producers)
       if (!driver.queue.empty() && driver.queue.front().again)

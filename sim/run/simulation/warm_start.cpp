@@ -5,6 +5,7 @@
 
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/host/runtime.hpp"
+#include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/workload/drivers.hpp"
@@ -22,12 +23,13 @@ void run_before(World& world, Watchdog& watchdog, Instant end) {
   world.scheduler.skip_to(end, world.scheduler.queued());
 }
 
-// A topic that does not exist yet is left alone, because a request for it could create it.
+// A request for a topic that does not exist could create it. Only a running system has done that already.
 void prepare_producers(World& world) {
   for (const ProducerDriver& driver : world.producers)
     for (const TopicId topic : driver.topics) {
       Host& host = world.hosts[driver.host];
-      if (host.producer() == nullptr || host.stop_begun || !View{world}.metadata().topics.contains(topic)) continue;
+      if (host.producer() == nullptr || host.stop_begun) continue;
+      if (!world.scenario().is_running && !View{world}.metadata().topics.contains(topic)) continue;
       call_process(world, host, [topic](auto& program, Turn& turn) {
         if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Producer>) program.prepare(topic, turn);
       });
@@ -91,6 +93,27 @@ std::string warm_start_obstacle(const World& world) {
   return {};
 }
 
+// A broker accepts any first sequence from a producer that it does not know. The batches behind a failed first one
+// would then be stored, and that one would be rejected forever. This cannot happen after earlier traffic.
+void introduce_producers(World& world) {
+  const MetadataImage& metadata = View{world}.metadata();
+  for (const ProducerDriver& driver : world.producers) {
+    const core::Producer* producer = world.hosts[driver.host].producer();
+    if (producer == nullptr || !producer->producer_id().known()) continue;
+    for (const TopicId topic : driver.topics)
+      for (TopicPartition tp{topic, 0}; tp.partition < metadata.partition_count(topic); ++tp.partition)
+        for (const BrokerId replica : metadata.partition(tp)->replicas)
+          if (auto* broker = get_if<core::Broker>(&world.hosts[View{world}.broker_host(replica)->index].program))
+            broker->add_earlier_producer(tp, producer->producer_id());
+  }
+}
+
+void restore_offset_resets(World& world) {
+  for (const ConsumerDriver& driver : world.consumers)
+    if (auto* consumer = get_if<core::Consumer>(&world.hosts[driver.host].program))
+      consumer->set_offset_reset(consumer_settings(world.hosts[driver.host], driver.member).auto_offset_reset);
+}
+
 void clear_counters(World& world) {
   world.scheduler.restart_numbers();
   world.history.forget_warm_up();
@@ -109,6 +132,14 @@ void clear_counters(World& world) {
 
 }  // namespace
 
+// Only the restore of a large state store takes longer than a rebalance may.
+std::vector<Duration> warm_up_times(const Scenario& scenario) {
+  for (const GroupSpec& group : scenario.consumers)
+    for (const MemberSpec& member : group.members)
+      if (scenario.is_running && member.pipeline.stateful()) return {30s, 10min, 2h};
+  return {30s, 10min};
+}
+
 bool starts_warm(const Scenario& scenario, const ConsumerDriver& driver) {
   const MemberSpec& member = driver.member;
   return scenario.starts_warm && !driver.joins_later && !member.start && !member.manual_start && !member.manual;
@@ -125,9 +156,15 @@ bool warm_up(World& world, bool is_last_attempt) {
   if (const std::string obstacle = warm_start_obstacle(world); !obstacle.empty()) {
     if (!is_last_attempt) return false;
     const Scenario& scenario = world.scenario();
-    throw WarmStartFailed{scenario.file + ":" + std::to_string(scenario.start_place.line) +
-                          ": 'start: warm' does not work, because " + obstacle +
-                          "; write 'start: cold' to see the cause"};
+    const int line = scenario.start_place.line;
+    throw WarmStartFailed{scenario.file + (line > 0 ? ":" + std::to_string(line) : "") +
+                              ": 'start: " + (scenario.is_running ? "running" : "warm") + "' does not work, because " +
+                              obstacle + "; write 'start: cold' to see the cause",
+                          obstacle};
+  }
+  if (world.scenario().is_running) {
+    introduce_producers(world);
+    restore_offset_resets(world);
   }
   clear_counters(world);
   if (!world.scenario().rules.simplified.unflushed_warm_up)

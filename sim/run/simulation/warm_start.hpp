@@ -1,7 +1,9 @@
-// `start: warm` runs the cluster and its clients before time 0, without records and without observers.
+// `start: warm` and `running` run the cluster and its clients before time 0, without traffic and without observers.
 #pragma once
 
-#include <array>
+#include <memory>
+#include <string>
+#include <vector>
 
 #include "core/base/time.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -15,11 +17,18 @@ struct World;
 /// A client of the scenario does not become ready. The message is for the user.
 class WarmStartFailed : public OutputError {
  public:
-  using OutputError::OutputError;
+  WarmStartFailed(const std::string& message, const std::string& obstacle)
+      : OutputError{message}, obstacle_{std::make_shared<const std::string>(obstacle)} {}
+
+  /// Such as "consumer billing/1 cannot join its group".
+  const std::string& obstacle() const { return *obstacle_; }
+
+ private:
+  std::shared_ptr<const std::string> obstacle_;  // an exception must be copied without another one
 };
 
 /// How long before time 0 the processes start. A run tries the next value if a client is not ready in time.
-inline constexpr std::array<Duration, 2> kWarmUpTimes{30s, 10min};
+std::vector<Duration> warm_up_times(const Scenario& scenario);
 
 /// Whether the member starts before time 0.
 bool starts_warm(const Scenario& scenario, const ConsumerDriver& driver);

@@ -25,6 +25,9 @@ using Offsets = std::vector<OffsetCommitRequest::Partition>;
 
 // poll(Duration) of the usual loop; with data it returns at once, so it only bounds how often an idle loop turns.
 constexpr Duration kPollTimeout = 100ms;
+// From the end of the processing to the call of the commit, so that a process can crash between them. The times of the
+// network and the brokers include a client's work on a request, so this one only has to separate the two steps.
+constexpr Duration kTimeToCommit = 1us;
 
 // A group that has worked before has committed offsets. An idle application would not always commit by itself.
 [[gnu::noinline]] void commit_before_the_start(World& world, ConsumerDriver& driver) {
@@ -75,10 +78,16 @@ void after_processing(World& world, ConsumerDriver& driver) {
     const Offset next = front.first + driver.done_of_front + 1;
     const Offsets offsets{{front.partition, next, front.batch->leader_epoch}};
     count_processed(world, driver, 1, world.now(), {});
-    ask_commit(world, driver, offsets, true);
-  } else if (!commit_polled(world, driver)) {
-    next_poll(world, driver);
+    commit_after_processing(world, driver, {offsets, true});
+  } else {
+    commit_and_poll(world, driver);
   }
+}
+
+void make_planned_commit(World& world, ConsumerDriver& driver) {
+  ConsumerDriver::PlannedCommit commit = *std::exchange(driver.planned_commit, std::nullopt);
+  ask_commit(world, driver, std::move(commit.offsets), commit.waits);
+  if (!commit.waits) next_poll(world, driver);
 }
 
 }  // namespace
@@ -139,6 +148,21 @@ bool commit_polled(World& world, ConsumerDriver& driver) {
   const bool waits = driver.member.commit == CommitMode::sync;
   if (waits || driver.member.commit == CommitMode::async) ask_commit(world, driver, std::nullopt, waits);
   return waits;
+}
+
+void commit_after_processing(World& world, ConsumerDriver& driver, ConsumerDriver::PlannedCommit commit) {
+  driver.step = Step::committing;
+  driver.planned_commit = std::move(commit);
+  wake_member(world, driver, world.now() + kTimeToCommit);
+}
+
+// A pipeline has waited for its output, so its commit is a step of its own already.
+void commit_and_poll(World& world, ConsumerDriver& driver) {
+  const CommitMode mode = driver.member.commit;
+  if ((mode == CommitMode::sync || mode == CommitMode::async) && !driver.member.pipeline.on())
+    commit_after_processing(world, driver, {std::nullopt, mode == CommitMode::sync});
+  else if (!commit_polled(world, driver))
+    next_poll(world, driver);
 }
 
 void wake_member(World& world, ConsumerDriver& driver, Instant at) {
@@ -231,6 +255,7 @@ void consumer_event(World& world, ConsumerDriver& driver, std::uint32_t number) 
     return on_thread_timer(world, driver, number & ~kWorkEvent);
   if (number != driver.wake) return;
   if (std::exchange(driver.commit_threw, false)) return end_application(world, driver);
+  if (driver.planned_commit) return make_planned_commit(world, driver);
   if (driver.member.on_assigned.commits && (driver.step == Step::idle || driver.step == Step::waiting))
     commit_assigned_positions(world, driver);
   switch (driver.step) {

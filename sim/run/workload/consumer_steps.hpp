@@ -21,6 +21,10 @@ void call_consumer(World& world, const ConsumerDriver& driver, Call&& call) {
 void poll(World& world, ConsumerDriver& driver, Duration timeout);
 /// What was worked through is committed as the member's `commit` says. True: the application waits for the answer.
 bool commit_polled(World& world, ConsumerDriver& driver);
+/// The records of a poll are processed. The application commits as its `commit` says, and polls again.
+void commit_and_poll(World& world, ConsumerDriver& driver);
+/// Makes the commit in an event of its own. After commitAsync(), the application polls again.
+void commit_after_processing(World& world, ConsumerDriver& driver, ConsumerDriver::PlannedCommit commit);
 /// commitSync() or commitAsync() of these offsets, or of all positions.
 void ask_commit(World& world, ConsumerDriver& driver,
                 std::optional<std::vector<OffsetCommitRequest::Partition>> offsets, bool wait);

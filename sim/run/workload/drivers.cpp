@@ -82,6 +82,7 @@ void on_process_ended(World& world, Host& host) {
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
     driver->step = ConsumerDriver::Step::ended;
     driver->close_after = driver->commit_threw = false;
+    driver->planned_commit.reset();
     auto done = static_cast<std::int32_t>(driver->done_of_front);
     for (const PolledRecords& range : driver->to_process) {
       for (const RecordSpan& span : world.history.identify(*range.batch, range.skip + done, range.count - done))

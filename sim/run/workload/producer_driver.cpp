@@ -245,7 +245,17 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
     driver.free_loops -= loops;
     hand_over_new(world, driver, loops, world.now(), {});
   }
+  // After the traffic, a producer that has not stopped only sends the records that were due before.
+  if (world.phase != Phase::traffic && driver.queue.empty() && driver.traffic.next_at() > until) driver.stopped = true;
   if (spec.transaction && can_send(world, driver) && driver.queue.empty()) end_transaction_if_due(world, driver);
+}
+
+// The traffic of such a run ends only because the measurement does. A real application would go on.
+bool sends_after_the_end(const World& world, const ProducerDriver& driver) {
+  const Scenario& scenario = world.scenario();
+  return (scenario.is_running || scenario.recovery.wait) && scenario.duration && scenario.settle > Duration{} &&
+         driver.blocked && !driver.stopped && !driver.full_speed && !driver.closed_loop &&
+         held_up(world.hosts[driver.host], spec_of(world, driver), driver, world.now()) > 0;
 }
 
 }  // namespace
@@ -320,7 +330,7 @@ void drive_manual(World& world, ProducerDriver& driver) {
 // What was due before this instant still goes; what is due at it does not.
 void end_traffic(World& world, ProducerDriver& driver) {
   if (can_send(world, driver)) hand_over_due(world, driver, world.now() - Duration{1});
-  stop_sending(world, driver);
+  if (!sends_after_the_end(world, driver)) stop_sending(world, driver);
   if (driver.transaction.open) wake_producer(world, driver, world.now());  // its loop ends with that of its transaction
 }
 

@@ -252,15 +252,20 @@ void drop_work(World&, ConsumerDriver& driver) {
 
 void finish_poll_round(World& world, ConsumerDriver& driver) {
   seek_back(world, driver);
-  if (!commit_polled(world, driver)) next_poll(world, driver);
+  commit_and_poll(world, driver);
 }
 
 bool commit_processed(World& world, ConsumerDriver& driver, bool wait) {
+  // A worker thread has finished its record in an earlier event.
+  const auto commit = [&](ConsumerDriver::PlannedCommit planned) {
+    if (driver.member.commits_between_records()) return commit_after_processing(world, driver, std::move(planned));
+    ask_commit(world, driver, std::move(planned.offsets), planned.waits);
+  };
   if (driver.member.share) {
     const bool acknowledged = std::exchange(driver.work.acknowledged, false);
     if (!acknowledged) return false;
     driver.work.work_pending = driver.work.unprocessed > 0;  // without a share session, the call returns at once
-    ask_commit(world, driver, std::nullopt, wait);
+    commit({std::nullopt, wait});
     return true;
   }
   std::vector<OffsetCommitRequest::Partition> offsets;
@@ -274,7 +279,7 @@ bool commit_processed(World& world, ConsumerDriver& driver, bool wait) {
       offsets.push_back({tp, Offset{records.committed}, records.epoch});
   }
   if (offsets.empty()) return false;
-  ask_commit(world, driver, std::move(offsets), wait);
+  commit({std::move(offsets), wait});
   return true;
 }
 

@@ -32,6 +32,14 @@ struct ConsumerDriver {
     FIELDS(within, event, begun)
   };
 
+  /// A commit that the application will make at its next event.
+  struct PlannedCommit {
+    std::optional<std::vector<OffsetCommitRequest::Partition>> offsets;  // none: all positions
+    bool waits = false;                                                  // commitSync()
+    friend bool operator==(const PlannedCommit&, const PlannedCommit&) = default;
+    FIELDS(offsets, waits)
+  };
+
   HostIndex host = 0;
   std::size_t group = 0;  // in Scenario::consumers
   MemberSpec member;      // as it runs now
@@ -70,6 +78,7 @@ struct ConsumerDriver {
   RecordWork work;                  // of one that looks at its records one by one: `to_process` stays empty then
   std::optional<HostIndex> sender;  // the producer in its process
   std::int64_t group_ids = 0;       // with `group: random`: how many its processes have taken
+  std::optional<PlannedCommit> planned_commit;  // the step is `committing`, but the client has not been called yet
 
   /// Records of this round that are done before `until`, each at its own instant: visit(records, instant), in order.
   /// Returns when the next one is done, or kNever.
@@ -90,7 +99,7 @@ struct ConsumerDriver {
   FIELDS(host, group, member, process, process_poll, stream, step, wake, next_call, awaited_call, poll_began,
          processing_began, sleep, to_process, done_of_front, finish, calls, calling, unheard, first_of_poll, asleep,
          commit_due, unanswered, joins_later, close_after, per_record, able_from, work, sender, listener, next_process,
-         record_began, frozen_at, kept_until, kept_time, group_ids, commit_threw)
+         record_began, frozen_at, kept_until, kept_time, group_ids, commit_threw, planned_commit)
 };
 
 struct Host;

@@ -424,6 +424,7 @@ struct Scenario {
   Duration settle = 2min;
   RecoverySpec recovery;
   bool starts_warm = false;  // the clients without a start time of their own already work at time 0
+  bool is_running = false;   // `start: running`, which is a warm start too: the system has had traffic before
   Place start_place;         // of the key `start`
   bool skip_idle = true;  // the run may skip long idle periods
   /// Set by `--focus`; no file has it. If the list is not empty, the load may pause only within its times.

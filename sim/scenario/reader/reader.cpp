@@ -67,17 +67,35 @@ void read_head(Context& context, const SectionReader& top, Scenario& scenario) {
   top.read("settle", scenario.settle);
   top.read("skip.idle", scenario.skip_idle);
   if (std::string start; top.read("start", start)) {
-    scenario.starts_warm = start == "warm";
+    scenario.is_running = start == "running";
+    scenario.starts_warm = start == "warm" || scenario.is_running;
     scenario.start_place = top.field("start")->place;
   }
 }
 
 void check_warm_start(const SectionReader& top, const Scenario& scenario) {
-  if (!scenario.starts_warm) return;
+  if (!scenario.starts_warm || scenario.is_running) return;
   for (const TopicSpec& topic : scenario.topics)
     if (topic.preload)
       return top.error("start", "'start: warm' does not work with the 'preload' of topic " + topic.name +
-                                    ", because those records could be read or deleted before time 0; remove one key");
+                                    ", because those records could be read or deleted before time 0; remove one "
+                                    "key, or write 'start: running' if the groups have read them already");
+}
+
+// The clients of a running system have started long ago. A share group has its start offsets already.
+void start_clients_early(Scenario& scenario) {
+  if (!scenario.is_running) return;
+  for (ProducerSpec& producer : scenario.producers) {
+    producer.start = {};
+    producer.has_start = false;
+  }
+  for (GroupSpec& group : scenario.consumers) {
+    group.prototype.share_group.auto_offset_reset = ShareOffsetReset::latest;
+    for (MemberSpec& member : group.members) {
+      member.start.reset();
+      member.share_group.auto_offset_reset = ShareOffsetReset::latest;
+    }
+  }
 }
 
 /// Of a scenario that has nothing beside Kafka.
@@ -154,6 +172,7 @@ Scenario read_scenario(Context& context, const Node& root, const LoadOptions& op
   check_security(context, scenario);
   check_quotas(context, scenario);
   check_warm_start(top, scenario);
+  start_clients_early(scenario);
   check_release_features(context, scenario);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)

@@ -22,7 +22,9 @@ constexpr Option kClusterRows[] = {
     {"start", K::words, "cold",
      "The state of the clients at time 0. With `warm`, the members have their partitions and committed offsets, and "
      "the producers have their metadata, connections and ids. With `cold`, they start then, and a group needs some "
-     "seconds to form.", "warm", "cold warm"},
+     "seconds to form. `running` is `warm` after earlier traffic, as in a review: the groups have read each `preload`, "
+     "the partitions know their producers, and the `start` times of clients are ignored.", "warm",
+     "cold warm running"},
     {"duration", K::duration, "determined by the timeline",
      "How long the producers send and the timeline runs, in simulated time. The settle phase follows it.",
      "60s", "", 1},

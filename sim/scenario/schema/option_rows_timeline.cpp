@@ -111,8 +111,8 @@ constexpr Option kRowsAfterVerbs[] = {
     {"challenge/repairs/*/cost", K::text, "", "What it costs, if it works.", "Writes wait during a failover."},
     {"review", K::section, "", "Adds goals and faults to those of `kafkasim review`. It does not change the run."},
     {"review/goals", K::free_form, "",
-     "Goals by their label. They are merged with the default goals `missing`, `order` and `recovery`, and `null` "
-     "removes a goal.",
+     "Goals by their label. They are merged with the default goals `missing`, `duplicates`, `order` and `recovery`, "
+     "and `null` removes a goal.",
      "{ recovery: recovery(billing) < 30s }",
      "a map from a label to conditions, or to a map from the name of a fault to conditions"},
     {"review/faults", K::free_form, "",

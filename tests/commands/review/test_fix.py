@@ -42,7 +42,7 @@ def keys(fix):
     (["broker-freeze"], ["shop.request.timeout.ms=2000", "delivery.timeout.ms=5000"], ["delivery.timeout.ms"]),
     (["broker-gone"], ["brokers=1", MIN_ISR_1], ["brokers"]),
     ([], ["members=1", "process=150ms"], ["members"]),
-    (["zone"], ["cluster.racks=[a]"], ["racks"]),
+    (["zone"], ["cluster.racks=[a]", "controllers=3"], ["racks"]),
 ])
 def test_the_changes_meet_the_goals_and_each_one_is_needed(folder, faults, sets, settings):
     text = design(*faults)

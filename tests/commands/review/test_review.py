@@ -79,12 +79,12 @@ def test_a_safe_design_passes_each_standard_fault(folder):
     ("slow-then-crash", "missing", [WORKERS], [WORKERS, "consumers.billing.commit=sync"]),
     ("slow-then-crash", "missing", ["consumers.billing.commit=before"], ["consumers.billing.commit=sync"]),
     ("clients-only", "missing", ["acks=1"], []),
-    ("dropped-acks", "order", ["enable.idempotence=false"], []),
+    ("dropped-acks", "duplicates", ["enable.idempotence=false"], []),
     ("slow-then-crash", "missing", ["topics.out={}", PIPELINE % "at_most_once"],
      ["topics.out={}", PIPELINE % "transactional"]),
     ("clients-only", "missing", ["topics.out={}", FAST_PIPELINE % "1"], ["topics.out={}", FAST_PIPELINE % "all"]),
     ("broker-gone", "recovery", ["cluster.config.offsets.topic.replication.factor=1"], []),
-    ("zone", "recovery", ["cluster.racks=[a]"], ["cluster.racks=[a, b, c]"]),
+    ("zone", "recovery", ["cluster.racks=[a]", "controllers=3"], ["cluster.racks=[a, b, c]", "controllers=3"]),
     # The weak topic has few records, and the second group has the weak commit.
     ("last-copy", "missing", ["cluster.brokers=6", "topics.audit={}", "producers.log={ topic: audit, rate: 1/s }"], []),
     ("slow-then-crash", "missing", ["consumers.mail={ topics: [orders], process: 1ms, commit: before }"], []),
@@ -216,7 +216,8 @@ review:
 """ + "".join(f"    {name}: null\n" for name in STANDARD if name != "last-copy")
     review = folder.review(text=text)
     assert {goal["name"]: goal["failed"] for goal in review["designs"][0]["goals"]} == {
-        "missing": [], "recovery": ["the-database-stalls"], "Fast without a fault": ["none"], "expect": []}
+        "missing": [], "duplicates": [], "recovery": ["the-database-stalls"], "Fast without a fault": ["none"],
+        "expect": []}
     assert rows(review)["nothing-to-thaw"]["verdict"] == "not_tested"
     assert folder.run("run", "s.yaml", "--fault", "The database stalls", text=text).returncode == 1
 

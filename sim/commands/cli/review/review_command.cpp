@@ -106,9 +106,10 @@ class ReviewCommand {
     print_ending(*review, true);
     if (table_.is_requested() && !table_.is_printed()) write_table(*review);
     if (picture_) picture_->write(review_chart(*review), terminal_);
-    return review->has(RowVerdict::failed)       ? exit_code::fails
-           : review->has(RowVerdict::not_tested) ? exit_code::limit
-                                                 : exit_code::holds;
+    const RowVerdict verdict = review->verdict();
+    return verdict == RowVerdict::failed   ? exit_code::fails
+           : verdict == RowVerdict::passed ? exit_code::holds
+                                           : exit_code::limit;
   }
 
  private:
@@ -132,7 +133,7 @@ class ReviewCommand {
   }
 
   void add_fix(Review& review, const JudgeHost& host) {
-    fix_ = find_fix(review, options_.seeds.value_or(SeedRange{1, review.designs.front().design.cycle}), host);
+    fix_ = find_fix(review, options_.seeds.value_or(SeedRange{1, review.designs.front().design.seeds}), host);
     // A goal may fail only with one of the new seeds.
     if (!fix_->changes.empty())
       fix_->command = review_line(review.source.file, fix_->sets,

@@ -199,7 +199,7 @@ void WaitReader::add_share_holder(const Wait& wait, HostIndex holder) {
 // Returns false if the member is inside poll() or closing.
 bool WaitReader::add_share_activity(const Wait& wait, const ConsumerDriver& driver) {
   using DriverStep = ConsumerDriver::Step;
-  if (driver.step == DriverStep::processing || driver.step == DriverStep::idle) {
+  if (driver.step == DriverStep::processing || driver.step == DriverStep::idle || driver.planned_commit) {
     const bool retries = !driver.work.threads.empty() && !driver.work.threads.front().queue.empty() &&
                          driver.work.threads.front().queue.front().failures > 0;
     add(retries ? Wait{.kind = WaitKind::retrying_record, .host = driver.host} : processing(driver));

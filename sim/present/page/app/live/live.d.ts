@@ -127,7 +127,7 @@ interface ListedGoal { label: string; holds?: boolean; cells?: GoalCell[] }
 
 /** A part of what `kafkasim review --json` prints. */
 interface ReviewedRow {
-  fault: string; label: string; reason: string | null; cell: { kind: string };
+  fault: string; label: string; reason: string | null; assumption: string | null; cell: { kind: string };
   verdict: "pending" | "not_applicable" | "pass" | "not_tested" | "fail";
   worst_seed?: number; columns?: Record<string, string>;
   runs: { seed: number; failures: { goal: string; measured: string }[] }[];

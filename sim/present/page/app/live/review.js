@@ -144,6 +144,9 @@ export class ReviewPanel {
     listGoals(this.goals, goalsOfReview(review), runs, { fault, goal }, replay);
     this.notes.textContent = "";
     const omitted = review.rows.filter(row => row.verdict === "not_applicable");
+    for (const { label, assumption } of review.rows) {
+      if (assumption) make(this.notes, "p", "", `${label}: ${assumption}`);
+    }
     if (!omitted.length && !review.assumptions.length) return;
     const details = make(this.notes, "details");
     make(details, "summary", "", "What the review leaves out or assumes");

@@ -10,11 +10,19 @@ const COLUMNS = ["Harm to records", "Write outage", "Partition pause", "Lag, pea
 const countOf = ({ rows }, verdict) => rows.filter(row => row.verdict === verdict).length;
 
 /**
+ * The goals for which no row applies. The scenario's expectations need none.
+ * @param {ReviewedDesign} review
+ */
+const uncheckedGoals = review => countOf(review, "pending") || countOf(review, "not_tested") ? []
+  : review.goals.filter(({ name, checked }) => name !== "expect" && !checked.length);
+
+/**
  * A goal holds only when each row has run and was a full test.
  * @param {ReviewedDesign} review @returns {ListedGoal[]}
  */
 export function goalsOfReview(review) {
   const isComplete = !countOf(review, "pending") && !countOf(review, "not_tested");
+  const unchecked = uncheckedGoals(review).map(goal => goal.name);
   return review.goals.flatMap(({ name, label, checked }) => {
     const cells = review.rows.map(({ runs, worst_seed: worst }) => {
       const failing = runs.filter(run => run.failures.some(failure => failure.goal === name));
@@ -23,6 +31,7 @@ export function goalsOfReview(review) {
       return { checked: true, failed: failing.length, seed: run?.seed ?? 0, measured, cause: "" };
     });
     const fails = cells.some(cell => cell.failed);
+    if (!fails && unchecked.includes(name)) return [{ label, cells, holds: undefined }];
     return fails || checked.length ? [{ label, cells, holds: fails ? false : isComplete || undefined }] : [];
   });
 }
@@ -37,6 +46,8 @@ export function reviewHeading(review) {
   if (pending) return { text: `Review: ${rows - pending} of ${rows} rows have run …`, detail };
   if (failed) return { text: `Review: a goal fails in ${failed} of ${rows} rows`, detail, tone: "is-harm" };
   if (untested) return { text: `Review: no goal fails, but ${untested} of ${rows} rows are not tested`, detail };
+  const [unchecked] = uncheckedGoals(review);
+  if (unchecked) return { text: `Review: no goal fails, but no row checks “${unchecked.label}”`, detail };
   return { text: `Review: all goals hold in all ${rows} rows`, detail, tone: "is-fixed" };
 }
 
