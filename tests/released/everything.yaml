@@ -64,7 +64,7 @@ timeline:
   - { id: pause, at: 8s, freeze: followers of orders-0, for: 3s }
   - { id: kill, at: 10s..12s, crash: leader of orders-0, for: 8s }
   - { id: back, after: kill, delay: 1s..2s, start: kill }
-  - when: lag(billing) > 100
+  - when: committed_lag(billing) > 100
     lasting: 5s
     note: "it falls behind"
   - { every: 20s from 1min until 5min, power_loss: random follower of orders-1, for: 5s }

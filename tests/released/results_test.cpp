@@ -56,7 +56,7 @@ bool is_removed(const std::string& field) {
 
 void converted_fields(const std::string& folder, const std::string& file, std::set<std::string>& paths) {
   fields(nlohmann::json::parse(StoredRun{folder}.json_text(file)), "", paths);
-  std::erase_if(paths, is_removed);
+  if (nlohmann::json::parse(text_of(folder + "/result.json"))["schema_version"] == 1) std::erase_if(paths, is_removed);
 }
 
 std::string result() { return (archive() / "result").string(); }
@@ -98,7 +98,8 @@ TEST_CASE("released: compare reads a result directory", "[released]") {
 
 TEST_CASE("released: every converted field of result.json exists today and has the same type", "[released]") {
   const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"),
-                                         result_of("444d4955"), result_of("2dc6a1a7"), result_of("085b4a05"));
+                                         result_of("444d4955"), result_of("2dc6a1a7"), result_of("085b4a05"),
+                                         result_of("6fe4a219"));
   std::set<std::string> wanted, present;
   converted_fields(directory + "/acks-all", "result.json", wanted);
   CHECK(wanted.size() > 150);
@@ -113,7 +114,8 @@ TEST_CASE("released: every converted field of result.json exists today and has t
 
 TEST_CASE("released: every converted column of a result directory exists today", "[released]") {
   const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"),
-                                         result_of("444d4955"), result_of("2dc6a1a7"), result_of("085b4a05"));
+                                         result_of("444d4955"), result_of("2dc6a1a7"), result_of("085b4a05"),
+                                         result_of("6fe4a219"));
   const StoredRun stored{directory + "/acks-all"}, today{fresh() + "/acks-all"};
   std::size_t stored_tables = 0, opened_tables = 0;
   for (const auto& entry : fs::recursive_directory_iterator(directory + "/acks-all"))
@@ -131,7 +133,8 @@ TEST_CASE("released: every converted column of a result directory exists today",
 }
 
 TEST_CASE("released: plot reads series/flow.json, and its fields still exist", "[released]") {
-  const std::string directory = result_of("444d4955"), picture = (archive() / "flow.svg").string();
+  const std::string directory = GENERATE(result_of("444d4955"), result_of("6fe4a219"));
+  const std::string picture = (archive() / "flow.svg").string();
   CHECK(testing::run_cli({"plot", directory, "-o", picture}).code == exit_code::holds);
   CHECK(text_of(picture).find(">sends that failed: 5<") != std::string::npos);
   std::set<std::string> wanted, present;
@@ -141,7 +144,7 @@ TEST_CASE("released: plot reads series/flow.json, and its fields still exist", "
 }
 
 TEST_CASE("released: plot reads series/pictures.json, and its fields still exist", "[released]") {
-  const std::string directory = GENERATE(result_of("2dc6a1a7"), result_of("085b4a05"));
+  const std::string directory = GENERATE(result_of("2dc6a1a7"), result_of("085b4a05"), result_of("6fe4a219"));
   const std::string picture = (archive() / "pauses.svg").string();
   const testing::CliResult plotted = testing::run_cli({"plot", directory, "--plot", "pauses", "-o", picture});
   CHECK(plotted.code == exit_code::holds);
@@ -152,8 +155,32 @@ TEST_CASE("released: plot reads series/pictures.json, and its fields still exist
   CHECK(missing(wanted, present) == "");
 }
 
+TEST_CASE("released: the fields of plots.json and run.json of version 2 still exist", "[released]") {
+  const std::string file = GENERATE("/acks-all/series/plots.json", "/run.json");
+  const auto stored = nlohmann::json::parse(text_of(result_of("6fe4a219") + file));
+  CHECK(stored["format"] == 2);
+  std::set<std::string> wanted, present;
+  fields(stored, "", wanted);
+  fields(nlohmann::json::parse(text_of(fresh() + file)), "", present);
+  CHECK(missing(wanted, present) == "");
+}
+
+TEST_CASE("released: the fields of a review's JSON still exist", "[released][soak]") {
+  const fs::path folder = archive() / "6fe4a219/review";
+  const auto stored = nlohmann::json::parse(text_of(folder / "review.json"));
+  const auto today = nlohmann::json::parse(
+      testing::run_cli({"review", (folder / "design.yaml").string(), "--seeds", "1", "--fix", "--json"}).out);
+  CHECK(today["format"] == stored["format"]);
+  std::set<std::string> wanted, present;
+  fields(stored, "", wanted);
+  fields(today, "", present);
+  CHECK(wanted.size() > 50);
+  CHECK(missing(wanted, present) == "");
+}
+
 TEST_CASE("released: every command opens a result directory with run.json", "[released][soak]") {
-  const std::string commit = GENERATE("881f1ef", "8e1e34bc", "75ce8e64", "444d4955", "2dc6a1a7", "085b4a05");
+  const std::string commit =
+      GENERATE("881f1ef", "8e1e34bc", "75ce8e64", "444d4955", "2dc6a1a7", "085b4a05", "6fe4a219");
   const std::string copy = (archive() / commit / "opened").string(), again = (archive() / commit / "again").string();
   fs::copy(result_of(commit), copy, fs::copy_options::recursive);
   CHECK(testing::run_cli({"plot", copy}).code == exit_code::holds);
@@ -167,8 +194,11 @@ TEST_CASE("released: every command opens a result directory with run.json", "[re
 }
 
 TEST_CASE("released: a focused or partial result opens and keeps its mark", "[released]") {
-  const std::string commit = GENERATE("75ce8e64", "444d4955", "2dc6a1a7", "085b4a05");
-  const std::string no_load = commit == "444d4955" ? "focused: no load for 72 s" : "focused: no load for 73 s";
+  const std::string commit = GENERATE("75ce8e64", "444d4955", "2dc6a1a7", "085b4a05", "6fe4a219");
+  const bool has_estimates = commit == "6fe4a219";
+  const std::string no_load = has_estimates          ? "focused, with estimates: 73 s left out"
+                              : commit == "444d4955" ? "focused: no load for 72 s"
+                                                     : "focused: no load for 73 s";
   const std::string stopped = commit == "75ce8e64" || commit == "444d4955" ? "stopped at 61.8 s" : "stopped at 61 s";
   for (const std::string kind : {"focused", "partial"}) {
     INFO(commit << " " << kind);
@@ -180,7 +210,7 @@ TEST_CASE("released: a focused or partial result opens and keeps its mark", "[re
     CHECK(text_of(copy + "/report.html").find(mark) != std::string::npos);
     CHECK(testing::run_cli({"plot", copy, "-o", copy + "/slide.svg"}).code == exit_code::holds);
     CHECK(text_of(copy + "/slide.svg").find(kind) != std::string::npos);
-    CHECK(text_of(copy + "/slide.svg").find("estimated") == std::string::npos);  // these releases had no estimates
+    if (!has_estimates) CHECK(text_of(copy + "/slide.svg").find("estimated") == std::string::npos);
     CHECK(testing::run_cli({"state", copy, "--at", "5s"}).code == exit_code::holds);
     CHECK(testing::run_cli({"why", copy, "--seeds", "0"}).code == exit_code::holds);
     CHECK(testing::run_cli({"compare", copy, stored}).code == exit_code::holds);
@@ -192,7 +222,7 @@ TEST_CASE("released: a focused or partial result opens and keeps its mark", "[re
 }
 
 TEST_CASE("released: the fields that mark a focused or partial result still exist", "[released]") {
-  const std::string commit = GENERATE("75ce8e64", "444d4955", "2dc6a1a7", "085b4a05");
+  const std::string commit = GENERATE("75ce8e64", "444d4955", "2dc6a1a7", "085b4a05", "6fe4a219");
   const std::string focused = (archive() / commit / "focused").string();
   const std::string partial = (archive() / commit / "partial").string();
   std::set<std::string> wanted, present;

@@ -1,4 +1,4 @@
-// Shards and sweep directories of format version 1. The stored files must never be regenerated.
+// Shards and sweep directories of format versions 1 and 2. The stored files must never be regenerated.
 #include <filesystem>
 
 #include "sim/common/text/csv.hpp"
@@ -33,8 +33,8 @@ void check_has_columns(const Csv& current, const Csv& stored) {
 
 TEST_CASE("released shards merge, also into a released sweep directory", "[released][sweep]") {
   namespace fs = std::filesystem;
-  const fs::path folder =
-      GENERATE(fs::path{KAFKASIM_SOURCE_DIR "/tests/released/sweep-1"}, archive() / "085b4a05/sweep");
+  const fs::path folder = GENERATE(fs::path{KAFKASIM_SOURCE_DIR "/tests/released/sweep-1"},
+                                   archive() / "085b4a05/sweep", archive() / "6fe4a219/sweep");
   for (const std::string name : {"grid", "boundary"})
     for (const bool existing : {false, true}) {
       INFO(folder / name << (existing ? " into the stored directory" : ""));

@@ -49,7 +49,7 @@ timeline:
   - { add_partitions: orders, to: 6, gets: ok }
   - { alter_config: orders, set: { min.insync.replicas: 1 }, gets: ok }
   - { elect: orders-0, type: unclean, gets: ok }
-  - { wait: "lag(billing) == 0", within: 1s }
+  - { wait: "committed_lag(billing) == 0", within: 1s }
   - { wait: 1s }
-  - { expect: ["lag(billing) == 0"] }
+  - { expect: ["committed_lag(billing) == 0"] }
   - { note: a line }

@@ -279,7 +279,7 @@ def test_brokers_advertise_the_ports_of_a_mapping():
 def test_a_released_journal_replays():
     def replay(version, status):
         done = kafkasim("run", ROOT / f"tests/released/journal-{version}", "--json", status=status)
-        assert [line for line in done.stderr.splitlines() if "was written by kafkasim 0." not in line] == []
+        assert [line for line in done.stderr.splitlines() if "was written by kafkasim " not in line] == []
         return json.loads(done.stdout)
 
     records = replay(1, status=1)["records"]["shop"]
@@ -306,3 +306,5 @@ def test_a_released_journal_replays():
     assert replay("11-stops", status=0)["fingerprint"].endswith("55859ac608450d56")  # as at the end of its journal
     # The journal of version 12 has a throttled move of large batches, and a backlog with the consumer protocol.
     assert replay(12, status=0)["fingerprint"].endswith("1fc65c53cf4eead7")
+    # The journal of version 13 has a freeze and a crash of the leader under a real producer.
+    assert replay(13, status=0)["fingerprint"].endswith("0de0d072c49ea171")

@@ -156,7 +156,7 @@ def test_the_report_has_the_rows_of_the_standard_table(tmp_path: Path) -> None:
     assert [figure["label"] for figure in run["figures"]] == rows
 
 
-@pytest.mark.parametrize("release", ["881f1ef", "8e1e34bc", "75ce8e64", "444d4955", "2dc6a1a7", "085b4a05"])
+@pytest.mark.parametrize("release", ["881f1ef", "8e1e34bc", "75ce8e64", "444d4955", "2dc6a1a7", "085b4a05", "6fe4a219"])
 @pytest.mark.sampled(3)
 def test_the_report_of_an_earlier_release_has_its_figures(tmp_path: Path, release: str) -> None:
     with tarfile.open(RELEASED / f"{release}.tar.xz") as archive:

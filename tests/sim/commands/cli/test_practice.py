@@ -212,7 +212,7 @@ def test_a_released_file_keeps_its_reviews(file):
     assert (after["missed"], after["reviews"]) == (before["missed"], before["reviews"])
 
 
-@pytest.mark.parametrize("release", ["2dc6a1a7", "085b4a05"])
+@pytest.mark.parametrize("release", ["2dc6a1a7", "085b4a05", "6fe4a219"])
 def test_a_released_file_keeps_its_exercises(file, release):
     with tarfile.open(ROOT / f"tests/released/{release}.tar.xz") as archive:
         file.write_bytes(archive.extractfile(f"{release}/progress.json").read())
