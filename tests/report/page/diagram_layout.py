@@ -21,6 +21,8 @@ ENTER = "\ue007"
 MAIN = "const in_main = (() => {"
 # The test draws its own diagrams, so the report's entry point only exports the class.
 TEST_MAIN = MAIN + 'Object.assign(window, in_cluster_view); document.body.dataset.ready = "yes"; return;'
+# The other fonts of the page have the widths of Helvetica, for which the sizes in this test hold.
+FONT_WITH_OWN_WIDTHS = '"Helvetica Neue", '
 
 CROWDED = """
 name: long names, many clients, and a network partition whose sides are not adjacent
@@ -124,7 +126,7 @@ def open_report(browser: Browser, program: str, scenario: pathlib.Path, folder: 
     result = subprocess.run([program, "report", scenario, "-o", page], capture_output=True, text=True, check=False)
     if not page.exists():
         sys.exit(f"{scenario}: {result.stderr}")
-    page.write_text(page.read_text().replace(MAIN, TEST_MAIN))
+    page.write_text(page.read_text().replace(MAIN, TEST_MAIN).replace(FONT_WITH_OWN_WIDTHS, ""))
     browser.open(page)
     browser.run((HERE / "diagram_checks.js").read_text())
     page.unlink()

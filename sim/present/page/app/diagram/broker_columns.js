@@ -1,7 +1,7 @@
 // Draws the brokers as columns. Each partition is a horizontal lane with a box at its leader.
 import { drawCard, nodeTitle } from "./cards.js";
 import { ColumnGrid, HEADER_LINE, brokerDetails, shortestName } from "./column_grid.js";
-import { drawColumnLinks } from "./column_links.js";
+import { LABEL_GAP, drawColumnLinks } from "./column_links.js";
 import { drawOffsetColumn, drawOffsetMarks, markedBroker } from "./group_offsets.js";
 import { drawLog } from "./log_bar.js";
 import { actsAsLeader } from "./scene.js";
@@ -81,7 +81,7 @@ export function drawBox(grid, lane, replica, cell) {
 function drawLaneLabel(grid, lane) {
   const { scene, area, left, right } = grid;
   const { label, fate = "" } = scene.plan.diagram.lanes[lane];
-  const place = { x: area.x + 8, y: grid.laneY(lane), w: left - area.x - 16 };
+  const place = { x: area.x + LABEL_GAP, y: grid.laneY(lane), w: left - area.x - 2 * LABEL_GAP };
   const unread = unreadSpan(scene, lane);
   const details = !unread ? { text: fate, colour: "soft" }
     : { ...unread, text: scene.lagText(unread.text), short: scene.lagText(unread.short), right: false };

@@ -4,7 +4,9 @@ import { isBlocked } from "./scene.js";
 
 /** @typedef {import("./column_grid.js").ColumnGrid} Grid */
 
-const TRUNK_START = 10, TRUNKS_WIDTH = 30, PRODUCER_TRUNK_PITCH = 12, CORNER = 12, LABEL_GAP = 10, MAX_CROSSINGS = 6;
+const TRUNK_START = 10, TRUNKS_WIDTH = 30, PRODUCER_TRUNK_PITCH = 12, CORNER = 12, MAX_CROSSINGS = 6;
+/** The space on each side of a lane's label. A link bends only behind the label, which can fill its whole place. */
+export const LABEL_GAP = 8;
 /** With less space between the lanes, a follower's link is drawn only if it has a problem. */
 const MIN_FETCH_PITCH = 62;
 const weight = "light";
@@ -22,7 +24,9 @@ function approach(grid, { kind, lane, broker }) {
   const cell = grid.cell(lane, index);
   const targets = grid.scene.links.filter(link => link.kind === kind && link.lane === lane).map(link => link.broker);
   const passed = fromLeft ? grid.columns.slice(0, index) : grid.columns.slice(index + 1);
-  const obstructed = targets.includes("")
+  // The first column begins directly behind the label, so a detour to it would run through the label.
+  const followsLabel = fromLeft && index === 0 && grid.style.labelled;
+  const obstructed = (targets.includes("") && !followsLabel)
     || passed.some(({ name }) => grid.hasBox(lane, name) || targets.includes(name));
   return { x: fromLeft ? cell.x : cell.x + cell.w, y, level: obstructed ? cell.y - grid.bypass : y };
 }
