@@ -150,6 +150,29 @@ timeline:
     CHECK(testing::broken(text, {"lost(p) between 1980 and 2020"}, seed) == "");
 }
 
+TEST_CASE("Q4: a power loss of the leader loses at least the acks=1 records that a crash loses", "[closed-forms]") {
+  const auto lost = [](const std::string& verb, std::uint64_t seed) {
+    const std::string text = R"(
+name: records on their way
+start: warm
+duration: 300ms
+cluster: { config: { broker.session.timeout.ms: 1000, broker.heartbeat.interval.ms: 300 } }
+topics: { t: { assignment: [[2, 3, 1]] } }
+producers: { p: { topic: t, rate: 1000/s, config: { acks: 1, linger.ms: 0, request.timeout.ms: 1000 } } }
+settle: 5s
+timeline: [{ id: kill, at: 100ms..200ms, for: 3s, )" + verb + ": broker 2 }]";
+    return std::stoi(Run{text, {"lost(p) >= 0"}, seed}.outcomes().at(0).value);
+  };
+  int by_crashes = 0;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    INFO("seed " << seed);
+    const int by_crash = lost("crash", seed);
+    CHECK(lost("power_loss", seed) >= by_crash);
+    by_crashes += by_crash;
+  }
+  CHECK(by_crashes > 0);
+}
+
 TEST_CASE("Q4: under load half a fetch round of records is lost with the leader", "[closed-forms][soak]") {
   // C = 2 x 5 ms and an append, lambda = 2000/s: lambda C / 2 = 10.1 on average, uniform between 0 and lambda C. What
   // was on its way to the follower at the kill arrives: lambda d = 10 more would be lost if it did not. The mean

@@ -107,6 +107,8 @@ struct Performer {
       hold_until(reply.to, end);
       ready = departure_of(world, bytes, ready, end);
     }
+    // A crash does not stop a response that waits only for its network thread, so a power loss must not either.
+    const Duration in_thread = ready > written || durable > world.now() ? Duration{} : written - world.now();
     if (ready > written) {
       written = ready;
       hold_until(reply.to, ready);
@@ -114,8 +116,9 @@ struct Performer {
     if (written < world.timeline.imminent_crash) [[unlikely]]
       written = delay_replication(world, reply.to.connection, reply.response, written);
     report_response(reply.to, &reply.response, written);
-    world.network.transmit(reply.to.connection, reply.to.correlation, bytes, std::move(reply.response), written,
-                           world.scheduler, world.rng);
+    Envelope& sent = world.network.transmit(reply.to.connection, reply.to.correlation, bytes, std::move(reply.response),
+                                            written, world.scheduler, world.rng);
+    if (sent.leaves != kNever) sent.leaves = sent.leaves - in_thread;
     try_read(world, reply.to.connection);
   }
 

@@ -191,13 +191,15 @@ void on_teardown(World& world, Host& host, std::uint32_t generation) {
 
 void lose_power(World& world, Host& host) {
   if (!host.powered) return;
+  const bool empties_buffers = !world.scenario().rules.simplified.delivers_after_power_loss;
   if (host.state != ProcessState::down) {
     world.hooks().process_ending(world, host);
+    if (empties_buffers) drop_unsent_replication(world, host);
     end_process(world, host);
   }
   host.powered = false;
   world.network.power(host.index, false);
-  if (!world.scenario().rules.simplified.delivers_after_power_loss) world.network.discard_undelivered(host.index);
+  if (empties_buffers) world.network.discard_unsent(host.index, world.now());
   // The machine's kernel forgets every connection without a word to anybody.
   const auto forget = [&](ConnectionId id) {
     Connection& on = world.network.connection(id);

@@ -8,7 +8,7 @@ namespace kafkasim::sim {
 struct Host;
 struct World;
 
-/// The host's process crashes now. Drops the responses to its followers that had not left the process.
+/// The host's process crashes or loses power now. Drops the responses to its followers that had not left the process.
 void drop_unsent_replication(World& world, const Host& host);
 
 /// Only for HostSpec::delays_before_crash. Returns when a response leaves that is ready at `written`, just before a

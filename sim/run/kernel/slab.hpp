@@ -59,6 +59,11 @@ class Slab {
     for (const Slot& slot : slots_)
       if (slot.value) visit(*slot.value);
   }
+  template <class Visit>
+  void each(Visit&& visit) {
+    for (Slot& slot : slots_)
+      if (slot.value) visit(*slot.value);
+  }
 
   std::size_t size() const { return slots_.size() - free_.size(); }
   bool empty() const { return size() == 0; }

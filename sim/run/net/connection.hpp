@@ -28,12 +28,16 @@ struct Envelope {
   bool admitted = false;       // through the receiver's link
   bool released = false;       // was held back; now nothing stops it
 
+  bool outlives_sender = false;  // it had left its machine when that lost power
+  Instant leaves = kNever;       // when its last byte leaves the sender's machine
+
   // Of a request, for the judge: when it came to the server's machine, and when an io thread took it.
   Instant arrived = kNever, began = kNever;
   TaggedUnion<NoValue, Request, Response> body{};
 
   friend bool operator==(const Envelope&, const Envelope&) = default;
-  FIELDS(kind, to_server, connection, correlation, bytes, sequence, missing, admitted, released, body, arrived, began)
+  FIELDS(kind, to_server, connection, correlation, bytes, sequence, missing, admitted, released, outlives_sender,
+         leaves, body, arrived, began)
 };
 
 /// One direction of a connection: bytes leave one after the other and arrive in order.

@@ -88,10 +88,11 @@ const std::vector<Degradation>* Network::degraded(Way way) const {
   return found == degraded_.end() ? nullptr : &found->second;
 }
 
-// When the last byte is there: it leaves through the sender's link, and travels.
-inline Instant Network::arrival(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices) {
-  if (way.from == way.to) return ready + kLoopback;  // no link has it
-  Instant sent = links_[way.from].out.pass(now, ready, serialisation(bytes, costs_.bandwidth_bits));
+// When the last byte is there: it leaves through the sender's link at `sent`, and travels.
+inline Instant Network::arrival(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices,
+                                Instant& sent) {
+  if (way.from == way.to) return ready + kLoopback;  // no link has it, and it never leaves the machine
+  sent = links_[way.from].out.pass(now, ready, serialisation(bytes, costs_.bandwidth_bits));
   Duration span = topology_.latency(way.from, way.to) + delay(costs_.latency, costs_.jitter, choices);
   if (!degraded_.empty()) [[unlikely]]
     add_faults(way, bytes, now, ready, choices, sent, span);
@@ -148,8 +149,9 @@ void Network::send_off(std::uint32_t handle, Lane& on, std::int64_t bytes, Insta
                        RandomStreams& rng) {
   INVARIANT(from >= scheduler.now(), "nothing is sent in the past");
   const Instant previous = on.last_arrival;
+  Instant& leaves = envelopes_.at(handle).leaves;
   on.last_arrival =
-      std::max(arrival({on.from, on.to}, bytes, scheduler.now(), from, rng.choices(on.rng_stream)), previous);
+      std::max(arrival({on.from, on.to}, bytes, scheduler.now(), from, rng.choices(on.rng_stream), leaves), previous);
   if (degraded_.empty() ||
       !schedule_transfer({.handle = handle, .bytes = bytes, .ready = from, .previous_arrival = previous}, on,
                          scheduler))
@@ -197,15 +199,16 @@ Envelope* Network::arrived(std::uint32_t handle, Scheduler& scheduler, RandomStr
   if (envelope.released) return &envelope;
   Connection& of = connection(envelope.connection);
   Lane& on = lane(of, envelope.to_server);
-  if ((of.severed || on.abandoned) && !is_reset(envelope.kind)) [[unlikely]] {
+  if ((of.severed || on.abandoned) && !is_reset(envelope.kind) &&
+      (of.severed || !arrives_without_sender(envelope, on, rng))) [[unlikely]] {
     envelopes_.drop(handle);
     return nullptr;
   }
   if (envelope.admitted) return &envelope;
 
   // Mostly nothing is wrong with its link, nor with what came before it.
-  if (degraded_.empty() && carries({on.from, on.to}) && envelope.sequence == on.received + 1 && on.waiting.empty())
-      [[likely]] {
+  if ((degraded_.empty() && carries({on.from, on.to}) && envelope.sequence == on.received + 1 && on.waiting.empty()) ||
+      envelope.outlives_sender) [[likely]] {
     envelope.missing = 0;
   } else {
     const bool reset = is_reset(envelope.kind);
@@ -225,6 +228,16 @@ Envelope* Network::arrived(std::uint32_t handle, Scheduler& scheduler, RandomStr
   if (link.busy_until == scheduler.now()) return &envelope;
   scheduler.schedule(link.busy_until, 0, event_kind::packet, handle);
   return nullptr;
+}
+
+// A machine without power retransmits nothing, so the envelope and all earlier ones must arrive at this attempt.
+[[gnu::noinline]] bool Network::arrives_without_sender(const Envelope& envelope, const Lane& on,
+                                                       RandomStreams& rng) const {
+  if (!envelope.outlives_sender) return false;
+  if (envelope.admitted) return true;
+  if (!topology_.reachable(on.from, on.to) || powered_[on.to] == 0 || envelope.sequence != on.received + 1)
+    return false;
+  return envelope.missing == 0 || lost_of({on.from, on.to}, segments(envelope.bytes), rng.choices(on.rng_stream)) == 0;
 }
 
 // False: some of it is lost, or of one before it.
@@ -319,11 +332,13 @@ void Network::discard(Lane& lane) {
 }
 
 // A SYN-ACK stays, because its retransmission also stands for that of the peer's SYN.
-void Network::discard_undelivered(HostIndex host) {
+void Network::discard_unsent(HostIndex host, Instant now) {
   std::vector<Lane*> lanes;
-  envelopes_.each([&](const Envelope& envelope) {
-    if (!envelope.admitted && envelope.kind != Envelope::Kind::syn_ack && lane_of(envelope).from == host)
-      lanes.push_back(&lane_of(envelope));
+  envelopes_.each([&](Envelope& envelope) {
+    Lane& on = lane_of(envelope);
+    if (on.from != host || envelope.kind == Envelope::Kind::syn_ack) return;
+    if (!on.abandoned && !is_reset(envelope.kind)) envelope.outlives_sender = envelope.leaves <= now;
+    if (!envelope.admitted) lanes.push_back(&on);
   });
   for (Lane* on : lanes) discard(*on);
 }

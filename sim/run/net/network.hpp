@@ -48,8 +48,8 @@ class Network {
   void transmit(Envelope&& envelope, Instant from, Scheduler& scheduler, RandomStreams& rng);
   /// Likewise a request to the server or a response to the client: it lies in one envelope from here to its reader.
   template <class Message>
-  void transmit(ConnectionId id, Correlation correlation, std::int64_t bytes, Message&& message, Instant from,
-                Scheduler& scheduler, RandomStreams& rng) {
+  Envelope& transmit(ConnectionId id, Correlation correlation, std::int64_t bytes, Message&& message, Instant from,
+                     Scheduler& scheduler, RandomStreams& rng) {
     constexpr bool to_server = std::is_same_v<Message, Request>;
     const auto [handle, envelope] = envelopes_.make([&] {
       Envelope fresh;
@@ -64,6 +64,7 @@ class Network {
     Lane& on = lane(connection(id), to_server);
     envelope.sequence = ++on.written;
     send_off(handle, on, bytes, from, scheduler, rng);
+    return envelope;
   }
   /// A packet event: the envelope if it has reached the machine; the caller takes it from envelopes(). Null: it waits
   /// (for a retransmission, for the receiver's link) or is gone (a reset; anything on a severed connection).
@@ -77,8 +78,8 @@ class Network {
   const Topology& topology() const { return topology_; }
   /// A machine without power neither sends nor receives.
   void power(HostIndex host, bool on) { powered_.at(host) = on ? 1 : 0; }
-  /// The machine has lost its send buffers. What it has written and no peer has received never arrives.
-  void discard_undelivered(HostIndex host);
+  /// The machine has lost its send buffers. Only the envelopes that have left it can still arrive.
+  void discard_unsent(HostIndex host, Instant now);
 
   /// A queue for a limited bandwidth, shared by the directions it is given to.
   std::uint32_t add_queue();
@@ -134,7 +135,8 @@ class Network {
   const std::vector<Degradation>* degraded(Way way) const;
   void send_off(std::uint32_t handle, Lane& on, std::int64_t bytes, Instant from, Scheduler& scheduler,
                 RandomStreams& rng);
-  Instant arrival(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices);
+  Instant arrival(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices, Instant& sent);
+  bool arrives_without_sender(const Envelope& envelope, const Lane& on, RandomStreams& rng) const;
   void add_faults(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices, Instant& sent,
                   Duration& span);
   bool in_turn(std::uint32_t handle, Lane& on, Scheduler& scheduler, RandomStreams& rng);

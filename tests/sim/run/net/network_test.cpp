@@ -286,6 +286,24 @@ TEST_CASE("a machine without power neither sends nor receives", "[net]") {
   CHECK(wire.network.in_transit() == 2);
 }
 
+TEST_CASE("a power loss stops only the envelopes that have not left the machine", "[net]") {
+  Wire wire{{.bandwidth_bits = 8'000'000}};  // a byte per microsecond
+  const ConnectionId id = wire.connect();
+  wire.send(id, 1, 100, false);
+  wire.send(id, 2, 100, false);
+  const bool is_cut = GENERATE(false, true);
+  if (is_cut) wire.network.power(1, false);
+  wire.network.power(0, false);
+  wire.network.discard_unsent(0, wire.scheduler.now() + 150us);
+  wire.run(wire.scheduler.now() + 10ms);
+  wire.network.power(0, true);
+  wire.network.power(1, true);
+  wire.run(wire.scheduler.now() + 60s);
+  REQUIRE(wire.arrivals.size() == (is_cut ? 0 : 1));  // nothing is retransmitted
+  if (!is_cut) CHECK(wire.arrivals.front().second == 1);
+  CHECK(wire.network.in_transit() == 0);
+}
+
 TEST_CASE("a network is a value", "[net]") {
   Wire wire;
   const ConnectionId id = wire.connect();
