@@ -50,6 +50,8 @@ constexpr Template kWarningTemplates[] = {
 
     // Clients.
     {"warning.producer.silent", "producer {producer} sends no record[: {reason}]", "producer reason"},
+    {"warning.producer.steps", "the steps of producer {producer}'s 'rate' last {length}, but the traffic ends at {end}",
+     "producer length end"},
     {"warning.producer.count", "producer {producer} sends only {sent} of the {count:record} of its 'count'",
      "producer sent count"},
     {"warning.no-rate", "it has neither a 'rate' nor a 'send' in the timeline"},
@@ -121,6 +123,7 @@ constexpr Template kWarningTemplates[] = {
     // Advice.
     {"warning.advice.recovery", "set a longer 'duration', or set 'recovery.wait' to continue the traffic"},
     {"warning.advice.longer", "set a longer 'duration'[ that covers the recovery after {end}]"},
+    {"warning.advice.duration", "set a 'duration' that covers the steps that you want to simulate"},
     {"warning.advice.gets", "if you expect that, add 'gets: {result}'"},
     {"warning.advice.id", "to end the fault of {entry}, write '{verb}: {id}'"},
     {"warning.advice.new-id", "give {entry} an id such as 'id: fault', and write '{verb}: fault'"},

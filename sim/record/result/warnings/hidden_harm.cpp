@@ -243,7 +243,7 @@ class HarmFinder {
 
   void check_progress() {
     const Term& right = line_->test.right;
-    if (is_range(line_->scope.kind) && (is_one_of(" throughput ") || right.value == Value::integer(0))) check_average();
+    if (is_range(line_->scope.kind) && is_one_of(" throughput ")) check_average();
     if (line_->scope.kind == ScopeKind::plain && is_one_of(" delivered processed ") &&
         right.kind == Expression::Kind::name && has_word(" sent acked ", right.name.name->name))
       check_final_backlog();
@@ -266,7 +266,7 @@ class HarmFinder {
             known_outcome(Value::integer(backlog)));
   }
 
-  // A state must hold throughout a range, but a rate or a count need not. This looks for a second without any record.
+  // An average rate can hide an outage, so this looks for a second without any record. A count promises no rate.
   void check_average() {
     if (allows_outage_) return;
     const RunInterval range = TimeScopes{view_}.interval_of(*line_);

@@ -44,23 +44,27 @@ void warn_of_outcomes(const View& view, bool is_stopped, std::vector<RunWarning>
   }
 }
 
+// Whether the timeline has an entry with such a verb that can act on a producer, or on the sender of a queue.
+template <class HasVerb>
+bool is_target_of(const Scenario& scenario, const std::string& producer, HasVerb has_verb) {
+  for (const Entry& entry : scenario.timeline)
+    for (const Target& target : entry.targets)
+      if (has_verb(entry) &&
+          (target.kind == TargetKind::client ? target.name == producer || target.name == without_instance(producer)
+                                             : target.kind != TargetKind::broker))
+        return true;
+  return false;
+}
+
 // Why the file lets a producer, or the sender of a queue, send nothing. It is empty if the file does not show that.
 template <class Spec>
 Message silence_of(const Scenario& scenario, const Spec& producer) {
-  const auto is_target_of = [&](auto has_verb) {
-    for (const Entry& entry : scenario.timeline)
-      for (const Target& target : entry.targets)
-        if (has_verb(entry) && (target.kind == TargetKind::client
-                                    ? target.name == producer.name || target.name == without_instance(producer.name)
-                                    : target.kind != TargetKind::broker))
-          return true;
-    return false;
-  };
   if (producer.rate.kind == RateSpec::Kind::none &&
-      !is_target_of([](const Entry& entry) { return entry.is<verbs::Send, verbs::Rate>(); }))
+      !is_target_of(scenario, producer.name, [](const Entry& entry) { return entry.is<verbs::Send, verbs::Rate>(); }))
     return {"warning.no-rate"};
   if (scenario.duration && !producer.manual_start && producer.start.low >= *scenario.duration &&
-      !is_target_of([](const Entry& entry) { return entry.get_if<verbs::ProcessStart>() != nullptr; }))
+      !is_target_of(scenario, producer.name,
+                    [](const Entry& entry) { return entry.get_if<verbs::ProcessStart>() != nullptr; }))
     return {"warning.late-start"};
   return {};
 }
@@ -82,6 +86,31 @@ void warn_of_producer(const Scenario& scenario, const Spec& producer, std::optio
   }
 }
 
+// A run that chooses its own length can end before the steps of a rate. `sent` is the producer's number of records.
+template <class Spec>
+void warn_of_steps(const View& view, const Spec& producer, std::int64_t sent, std::vector<RunWarning>& warnings) {
+  const Scenario& scenario = view.scenario();
+  const bool has_duration =
+      scenario.recovery.wait ? scenario.recovery.earliest_end > Duration{} : scenario.duration.has_value();
+  if (has_duration || view.outside() != nullptr || (!warnings.empty() && warnings.back().place == producer.place))
+    return;
+  Instant step_end = kStart, last_record = kStart;  // as if the producer started at time 0
+  for (const RateStep& step : producer.rate.steps) {
+    step_end = later(step_end, step.length);
+    if (step.from_milli > 0 || step.to_milli > 0) last_record = step_end;
+  }
+  const Instant end = std::min(view.timeline().traffic_end, view.now());
+  const bool has_stopped =
+      (producer.stop && kStart + *producer.stop <= end) || (producer.count && sent >= *producer.count);
+  if (last_record == kStart || later(last_record, producer.start.low) <= end || has_stopped ||
+      is_target_of(scenario, producer.name, [](const Entry& entry) { return entry.is<verbs::Rate>(); }))
+    return;
+  warnings.push_back({producer.place,
+                      {"warning.producer.steps",
+                       {{"producer", without_instance(producer.name)}, {"length", step_end - kStart}, {"end", end}}},
+                      {"warning.advice.duration"}});
+}
+
 // Without a view, only the file decides. A producer inside a consumer sends only what that consumer passes on.
 void warn_of_producers(const Scenario& scenario, const View* view, std::vector<RunWarning>& warnings) {
   for (const ProducerSpec& producer : scenario.producers) {
@@ -89,11 +118,14 @@ void warn_of_producers(const Scenario& scenario, const View* view, std::vector<R
     std::optional<std::int64_t> sent;
     if (const Host* host = view == nullptr ? nullptr : view->find(producer.name))
       if (const ProducerHistory* history = view->history().producer(host->index)) sent = history->counts.sent;
+    if (view != nullptr) warn_of_steps(*view, producer, sent.value_or(0), warnings);
     warn_of_producer(scenario, producer, sent, warnings);
   }
-  for (std::size_t i = 0; i < scenario.senders.size(); ++i)
+  for (std::size_t i = 0; i < scenario.senders.size(); ++i) {
+    if (view != nullptr) warn_of_steps(*view, scenario.senders[i], view->queues().senders[i].sent, warnings);
     warn_of_producer(scenario, scenario.senders[i],
                      view == nullptr ? std::nullopt : std::optional{view->queues().senders[i].sent}, warnings);
+  }
 }
 
 // A scenario without any producer is about the membership of its groups.

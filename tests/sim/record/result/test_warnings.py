@@ -28,7 +28,7 @@ def own_directory(tmp_path, monkeypatch):
 
 def write(timeline="", expect=(), **keys):
     """Semicolons separate the entries of the timeline."""
-    text = "".join(f"{key}: {value}\n" for key, value in (DEFAULTS | keys).items())
+    text = "".join(f"{key}: {value}\n" for key, value in (DEFAULTS | keys).items() if value is not None)
     if timeline:
         text += "timeline:\n" + "".join(f"  - {{ {entry} }}\n" for entry in timeline.split(";"))
     if expect:
@@ -165,7 +165,6 @@ OWN_HARM = [
     (FREEZE, "latency(p, p99) > 1s always", "latency(p, min) > 1s", {}),
     (FREEZE, "throughput(g) >= 9/s from 5s to 25s", "throughput(g) >= 9/s from 10100ms to 11100ms", {}),
     (FREEZE, "failed() == 0 from 9s to 12s", "failed() == 0 after 9s", IMPATIENT),
-    (FREEZE, "acked() > 0 after 5s", "acked() > 0 from 10100ms to 11100ms", {}),
     (FREEZE, "latency(p, p99) < 50ms before 15s", "latency(p, p99) < 50ms", {}),
     (TWO_DOWN, "count(isr(t)) >= 2 always", "count(isr(t-0)) >= 2 always", TWO_PARTITIONS),
     (TWO_DOWN, "count(isr(t-0)) == 3", "count(isr(t-0)) == 3 at 30s", {}),
@@ -320,12 +319,33 @@ def test_the_timeline_cannot_check_the_end():
     (SLOW, ["committed_lag(g) < 100", "max(committed_lag(g)) < 5000"]),
     (SLOW, ["committed_lag(g) == 0 at the end", "unread(g) < 10 at the end", "delivered(g) >= acked() at the end"]),
     (TWO_DOWN + ", for: 12s", ["count(isr(t-0)) >= 2 at the end"]),
-    (FREEZE, ["acked() > 0 after 5s", "gap(p) < 7s"]),
+    (FREEZE, ["throughput(p) > 5/s after 5s", "gap(p) < 7s"]),
     (TWO_DOWN + ", for: 12s", ["count(isr(t-0)) == 3"]),
+    (FREEZE, [f"{line} {scope}" for scope in ("after 5s", "from 5s to 25s")  # a count promises no rate
+              for count in ("acked()", "acked(p)", "delivered(g)", "processed(g)")
+              for line in (f"{count} > 0", f"0 < {count}", f"{count} != 0", f"not {count} == 0")]),
 ])
 def test_an_expectation_that_hides_nothing_gets_no_warning(timeline, lines):
     write(timeline, lines)
     assert run()["warnings"] == []
+
+
+STEPS = "rate: [{ for: 22h, rate: 2/s }, { for: 2h, rate: 20/s }]"
+
+
+@pytest.mark.parametrize(("producer", "keys", "warns"), [
+    (STEPS, {}, True),
+    (STEPS + ", instances: 2", {}, True),
+    (STEPS, {"recovery": "{ wait: 1min }"}, True),
+    (STEPS, {"duration": "10s"}, False),
+    (STEPS + ", stop: 10s", {}, False),
+    (STEPS + ", count: 10", {}, False),
+    ("rate: [{ for: 20s, rate: 2/s }, { for: 40s, rate: 5/s }]", {}, False),
+    ("rate: [{ for: 20s, rate: 2/s }, { for: 41s, rate: 5/s }]", {}, True),
+])
+def test_a_run_that_ends_before_the_steps_of_a_rate_warns_unless_the_file_says_so(producer, keys, warns):
+    write(**{"duration": None, "producers": f"{{ p: {{ topic: t, {producer} }} }}"} | keys)
+    assert ids(*run()["warnings"]) == (["producer.steps"] if warns else [])
 
 
 @pytest.mark.parametrize(("command", "stream"), [
