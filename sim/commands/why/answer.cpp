@@ -5,6 +5,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problems.hpp"
 #include "sim/analysis/story/story.hpp"
+#include "sim/commands/why/late_wait.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/start_up.hpp"
 #include "sim/record/result/table/measurements.hpp"
@@ -202,6 +203,7 @@ Answer explain(const Result& result, Symptom symptom) {
     if (const std::optional<RunWarning>& miss = expected->miss)
       answer.headline = {"warning.missed", {{"text", expected->text}, {"reason", miss->text()}}};
   }
+  answer.late_wait = late_wait(result, symptom);
   const bool known = finding != nullptr && finding->explanation.cause != Cause::unknown;
   for (const std::size_t line : known ? evidence_lines(result, *finding) : main_events(result.story)) {
     StoryLine& shown = answer.story.emplace_back(result.story[line]);

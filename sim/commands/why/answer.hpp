@@ -55,6 +55,7 @@ struct Answer {
   std::vector<OtherProblem> other_problems;      // set only if the user named no subject
   std::vector<std::string> unaffected_variants;  // variants that do not have the symptom
   Message start_up;                              // says that the problem belongs to the start-up of a group
+  std::vector<Message> late_wait;                // see late_wait()
   Message throughput;                            // says that the producer waits for each acknowledgement
   Message absent_problem;                        // says that the problem that the user named did not occur
 

@@ -117,6 +117,13 @@ std::string answer_json(const Answer& answer) {
   });
   write_message(json, "absent", answer.absent_problem);
   if (answer.throughput) write_message(json, "throughput", answer.throughput);
+  if (!answer.late_wait.empty())
+    json.key("late_wait").list(answer.late_wait, [&](const Message& statement) {
+      json.begin_object(true);
+      json.field("text", statement.sentence());
+      write_message(json, "message", statement);
+      json.end_object();
+    });
   json.field("explains", answer.share);
   json.key("story").begin_array();
   for (const StoryLine& line : answer.story) {

@@ -180,8 +180,10 @@ std::string AnswerText::timed_line(Instant at, const std::string& text) const {
 
 std::string AnswerText::harm() const {
   std::string text = answer_.absent_problem ? paragraph(answer_.absent_problem.text(), 0) : "";
+  std::string late_wait;
+  for (const Message& line : answer_.late_wait) late_wait += paragraph(line.sentence(), 2);
   if (answer_.states_figure && answer_.figure) {
-    text += paragraph(figure_message(*answer_.figure).text(), 0);
+    text += paragraph(figure_message(*answer_.figure).text(), 0) + std::exchange(late_wait, "");
     if (const Figure figure = answer_.figure->figure;
         amount_text(figure, answer_.amount) != amount_text(figure, answer_.figure->amount))
       text += paragraph(say("why.closest"), 2);
@@ -190,6 +192,7 @@ std::string AnswerText::harm() const {
                                       {"variant", answer_.variant},
                                       {"seed", std::to_string(answer_.seed)}}),
                     0);
+  text += late_wait;
   if (answer_.harm) text += paragraph(answer_.harm.sentence(), 2);
   const std::vector<std::string> causes = answer_.causes(all_);
   for (const std::string& cause : causes) text += paragraph(cause, 2);

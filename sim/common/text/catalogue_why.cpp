@@ -84,6 +84,11 @@ std::span<const Template> why_templates() {
       {"why.besides-explained", "Also: {headline}.[ {reasons}]"},
       {"why.other-variants",
        "With the same seed, the problem does not occur in {variants?variant|variants} {variants}."},
+      {"why.late-wait",
+       "a late wait sets the recovery time: from {from} to {to}, records of {client} wait up to {age} (the limit is "
+       "{limit})"},
+      {"why.late-wait.event", "the last fault or leader change before that wait is at {at}: {event}"},
+      {"why.late-wait.caught-up", "the client had caught up with its earlier waits at {at}"},
       {"why.start-up", "This is an effect of the group's start-up.[ {advice}]"},
       {"why.warm-start", "With 'start: warm', the group already works at time 0."},
       {"why.no-problem", "The run has no problem to explain[ for {of}].[ {others}]", "of others"},

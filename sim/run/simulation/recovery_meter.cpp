@@ -229,7 +229,12 @@ void RecoveryMeter::follow_age(const World& world, Instant now, Client& client) 
   if (client.is_above && !was_above) {
     const Instant step = latest_step(world, now);
     if (step > client.fell_at) client.step = std::min(step, client.oldest);
+    // A record that already waited when the age fell below the limit continues that wait.
+    if (client.last_wait.to == kNever || client.oldest > client.last_wait.to)
+      client.last_wait = {.from = client.oldest, .caught_up = client.last_wait.to};
   }
+  if (client.is_above) client.last_wait.peak_age = std::max(client.last_wait.peak_age, client.age);
+  if (was_above && !client.is_above) client.last_wait.to = now;
   if (was_above && !client.is_above)
     client.longest_step = std::max(client.longest_step, now - std::max(client.step, fault_));
   std::vector<std::pair<Instant, Duration>>& recent = client.recent;
@@ -299,6 +304,9 @@ void RecoveryMeter::finish(const World& world) {
     figures.step_recovery = figures.recovery == Duration{kNotRecovered}
                                 ? Duration{kNotRecovered}
                                 : std::chrono::round<std::chrono::milliseconds>(client.longest_step);
+    if (figures.recovery != Duration{kNotRecovered} && client.last_wait.from != kNever && !client.is_above)
+      figures.last_wait = client.last_wait;
+    figures.limit = client.limit();
     figures.had_load = client.has_load || client.load_ended != kNever;
     if (client.role != ClientRole::group) continue;
     const std::vector<MemberSpec>& members = world.scenario().consumers[*client.group].members;

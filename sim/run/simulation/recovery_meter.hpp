@@ -62,6 +62,7 @@ class RecoveryMeter {
     Instant fell_at = kStart;  // when the age last fell below the limit
     Instant step = kEarliest;  // the latest step of the faults at which the age was below the limit
     Duration longest_step{};   // from such a step until the age fell below the limit
+    LongWait last_wait{};      // since the first fault
     std::vector<std::pair<Instant, Duration>> recent{};  // the latest ages since the fault
 
     bool has_load = false;
