@@ -100,8 +100,9 @@ class PositionAnalysis {
         {PositionSource::lowered_commit, Cause::commit_moved_back, ""},
         {PositionSource::admin_reset, moved, "position.admin-reset", StepKind::admin_reset},
         {PositionSource::seek, moved, "position.seek"},
-        {PositionSource::seek_after_failure, group_.prototype.failure.given ? Cause::failing_record : moved,
-         group_.prototype.config.heartbeats_between_records && !group_.prototype.failure.given
+        {PositionSource::seek_after_failure,
+         group_.prototype.failure.has_failing_records() ? Cause::failing_record : moved,
+         group_.prototype.config.heartbeats_between_records && !group_.prototype.failure.has_failing_records()
              ? "position.dropped-poll"
              : "position.seek-after-failure"},
         {PositionSource::own_offsets, moved, "position.own-offsets"},

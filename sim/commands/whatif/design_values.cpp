@@ -120,7 +120,7 @@ void add_design_values(const GroupSpec& group, const Scenario& scenario, Placeho
   if (member.workers.threads > 0 && member.on_revoked.commits) values["revocation commits"] = group.name;
   if (group.applications.size() > 1) values["own ids"] = own_group_ids(group);
   const FailureSpec& failure = member.failure;
-  if (!failure.given) return;
+  if (!failure.has_failing_records()) return;
   values["failing"] = group.name;
   if (failure.records.during || failure.records.times > 0) values["transient"] = group.name;
   if (!failure.retry_topics.empty()) return;

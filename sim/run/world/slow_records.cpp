@@ -27,6 +27,7 @@ bool is_listed(const World& world, const RecordSelection& selection, const Recor
 
 bool selects(const World& world, const RecordSelection& selection, const RecordIdentity& record,
              const std::string& stream_name) {
+  if (selection.is_empty) return false;
   const Duration now = world.now() - kStart;
   if (selection.during && (now < selection.during->low || now >= selection.during->high)) return false;
   if (!selection.names_records() || is_listed(world, selection, record)) return true;

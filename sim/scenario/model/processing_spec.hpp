@@ -33,8 +33,10 @@ struct RetryTopic {
   FIELDS(topic, delay)
 };
 
-/// The records that fail or that are slow. If none of `share`, `keys` and `places` names records, it has every record.
+/// The records that fail or that are slow. If none of `share`, `keys` and `places` names records, it has every record,
+/// unless `is_empty`.
 struct RecordSelection {
+  bool is_empty = false;                // the scenario gives a share of 0%, and no keys or offsets
   Ratio share{0, 1};                    // this fraction of all records
   std::vector<std::string> keys;        // the records with these keys
   std::vector<RecordPosition> places;   // the records at these offsets
@@ -42,7 +44,7 @@ struct RecordSelection {
   std::int64_t times = 0;               // only this many attempts of each record; 0 means all
   bool names_records() const { return share.numerator > 0 || !keys.empty() || !places.empty(); }
   friend bool operator==(const RecordSelection&, const RecordSelection&) = default;
-  FIELDS(share, keys, places, during, times)
+  FIELDS(is_empty, share, keys, places, during, times)
 };
 
 /// The key `slow.records`: the records that take another processing time than the rest.
@@ -69,6 +71,8 @@ struct FailureSpec {
   std::vector<RetryTopic> retry_topics;
   std::string dead_letter;          // the dead letter topic; if empty, a record is skipped after the last retry topic
   std::optional<Duration> restart;  // the delay of the restart after `crash` or `close`; nullopt means never
+  /// False for `fail: 0%`, which describes only the reaction.
+  bool has_failing_records() const { return given && !records.is_empty; }
   friend bool operator==(const FailureSpec&, const FailureSpec&) = default;
   FIELDS(given, unreadable, records, then, retries, backoff, backoff_max, keeps_polling, retry_topics, dead_letter,
          restart)

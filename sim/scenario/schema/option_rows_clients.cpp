@@ -220,8 +220,9 @@ constexpr Option kClientsRows[] = {
      "`fail.keys` or `fail.offsets` selects it. Without those three keys, every record fails. With `queue`, only "
      "`fail.keys` (required) and `then` are allowed."},
     {"consumers/*/on.failure/fail", K::share, "",
-     "The share of records that fail. The same records fail at every attempt and on every member. `unreadable` "
-     "selects the records that cannot be deserialized (see `schemas`).", "1%"},
+     "The share of records that fail. The same records fail at every attempt and on every member. `0%` selects "
+     "none, so the section describes only the reaction. `unreadable` selects the records that cannot be deserialized "
+     "(see `schemas`).", "1%"},
     {"consumers/*/on.failure/fail.keys", K::names, "", "Records with these keys fail.", "[k3, k7]"},
     {"consumers/*/on.failure/fail.offsets", K::free_form, "",
      "Records at these offsets fail. A partition has one offset or a list.",

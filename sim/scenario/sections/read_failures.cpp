@@ -187,8 +187,7 @@ void read_failure(Context& context, const SectionReader& consumer, MemberSpec& m
   read_then(context, section, member, failure);
   if (failure.then == OnRecordFailure::crash && !failure.restart) failure.restart = 5s;
   check_failure(context, section, failure);
-  if (has_share && !failure.records.names_records())
-    section.error("fail", "with 'fail: 0%' no record fails; remove 'on.failure'");
+  failure.records.is_empty = has_share && !failure.records.names_records();
 }
 
 /// Reads `pause.above`, such as `1000 records`.
