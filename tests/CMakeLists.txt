@@ -185,6 +185,7 @@ kafkasim_test(pasted_tables ${pytest} ${here}/sim/scenario/import/test_tables.py
 kafkasim_test(pasted_lines ${pytest} ${here}/sim/scenario/import/test_lines.py)
 kafkasim_test(import_review ${pytest} ${here}/sim/scenario/import/test_review.py)
 kafkasim_test(import_clients ${pytest} ${here}/sim/scenario/import/test_clients.py)
+kafkasim_test(import_guesses ${pytest} ${here}/sim/scenario/import/test_guesses.py)
 kafkasim_test(import_runs ${pytest} ${here}/sim/scenario/import/test_runs.py)
 kafkasim_test(practice ${pytest} ${here}/sim/commands/cli/test_practice.py)
 kafkasim_test(new_scenario ${pytest} ${here}/sim/commands/cli/test_new.py)

@@ -1,7 +1,8 @@
 # Converts the files of other tools to a scenario: Compose, Kubernetes, applications, properties, code and pasted text.
 kafkasim_module(import
   DEPENDS group reader text
-  SOURCES cluster_plan.cpp cluster_selection.cpp file_formats.cpp foreign_files.cpp imported_config.cpp
+  SOURCES assumed_topics.cpp cluster_plan.cpp cluster_selection.cpp file_formats.cpp foreign_files.cpp
+    imported_config.cpp
     imported_nodes.cpp imported_release.cpp imported_users.cpp missing_parts.cpp properties_files.cpp
     scenario_repair.cpp scenario_size.cpp scenario_writer.cpp applications/applications.cpp applications/clients.cpp
     applications/properties.cpp applications/quarkus.cpp applications/spring_bindings.cpp

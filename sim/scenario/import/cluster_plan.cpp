@@ -15,6 +15,7 @@ namespace {
 
 constexpr int kMostBrokers = 100;
 constexpr int kInternalReplicas = 3;
+constexpr int kAssumedControllers = 3;  // the smallest quorum that survives a failure
 // With ELR, the first controller writes its min.insync.replicas as the dynamic default of the cluster.
 constexpr Release kControllerDecidesMinIsr{4, 1};
 // A broker that does not set a topic default leaves it to the controller.
@@ -258,7 +259,9 @@ class ClusterPlanner {
   void count_controllers() {
     const int described = combined_ + dedicated_;
     plan_.combined = combined_ > 0 && dedicated_ == 0;
-    int count = voters_ > 0 ? voters_ : std::max({described, quorum_servers_, 1});
+    plan_.has_assumed_controllers = described == 0 && voters_ == 0 && quorum_servers_ < kAssumedControllers;
+    int count = voters_ > 0 ? voters_ : std::max(described, quorum_servers_);
+    if (plan_.has_assumed_controllers) count = kAssumedControllers;
     if (described == 0 && std::max(voters_, quorum_servers_) > 0)
       imported_.remark("The files describe no controller. The controllers are assumed to have the brokers' settings.");
     if (described > 0 && described < count)

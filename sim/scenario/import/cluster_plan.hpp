@@ -16,6 +16,7 @@ struct ClusterPlan {
   int controllers = 0;                 // 0 in ZooKeeper mode
   bool combined = false;
   bool has_assumed_brokers = false;  // the files describe fewer brokers
+  bool has_assumed_controllers = false;  // the files describe neither a controller nor the voters
   int log_dirs = 1;
   std::string disk_capacity;
   ImportedSettings config;

@@ -1,5 +1,6 @@
 #include "sim/scenario/import/guesses.hpp"
 
+#include <algorithm>
 #include <map>
 #include <sstream>
 #include <utility>
@@ -28,6 +29,21 @@ std::string with_marked_guesses(const std::string& scenario, const std::vector<G
   int number = 0;
   for (std::string line; std::getline(lines, line);) marked += line + comments[++number] + "\n";
   return marked;
+}
+
+ImportedSettings safe_producer_settings(Release release) {
+  if (release >= Release{3, 0}) return {};  // KIP-679
+  if (release >= Release{0, 11}) return {{"acks", "all"}, {"enable.idempotence", "true"}};
+  return {{"acks", "all"}, {"retries", "2147483647"}, {"max.in.flight.requests.per.connection", "1"}};
+}
+
+// One member can get the records of all producers, and commit after each record. It then processes about 250 records a
+// second. The total leaves it so much spare capacity that the backlog of a fault adds little to its recovery time.
+std::string example_rate(int instances) {
+  constexpr int kTotalPerSecond = 20;
+  instances = std::max(instances, 1);
+  if (instances <= kTotalPerSecond) return std::to_string(kTotalPerSecond / instances) + "/s";
+  return std::to_string(std::max(1, 60 * kTotalPerSecond / instances)) + "/min";
 }
 
 std::vector<std::string> topics_of_pattern(const std::string& pattern, const std::vector<ImportedTopic>& topics) {

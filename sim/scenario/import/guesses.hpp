@@ -16,6 +16,13 @@ struct Guess {
 /// Appends a comment to the line of each guessed key. It skips a key that the scenario lacks.
 std::string with_marked_guesses(const std::string& scenario, const std::vector<Guess>& guesses);
 
+/// Returns the settings with which an example producer of this release neither loses nor repeats records, as far as the
+/// release allows it.
+ImportedSettings safe_producer_settings(Release release);
+
+/// Returns the rate of each instance, as a scenario writes it, if all producers together have this many instances.
+std::string example_rate(int instances);
+
 /// Returns the names of the topics that a pattern matches. An invalid pattern matches none.
 std::vector<std::string> topics_of_pattern(const std::string& pattern, const std::vector<ImportedTopic>& topics);
 

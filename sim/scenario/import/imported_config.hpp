@@ -74,6 +74,7 @@ struct ImportedTopic {
   std::string place;  // for messages; may be empty
   bool may_have_more_partitions = false;  // only the logs of single members show `partitions`
   bool is_assumed = false;                // no file defines it
+  bool is_dedicated = false;              // a client whose topics are unknown is not assumed to use it
 };
 
 struct ImportedAcl {
@@ -93,12 +94,13 @@ struct ImportedUser {
 
 /// The differences of a client when a profile is active.
 struct ImportedProfile {
-  ImportedSettings config;
+  ImportedSettings config, output_config;
   int instances = 0;  // 0 if the profile does not change it
   ScenarioKeys keys;  // also `commit`
 };
 
-/// A producer or a consumer group. A producer with transactional.id in `config` gets a `transaction` key.
+/// A producer, a consumer group or a pipeline, which is listed with the groups. A producer with transactional.id in
+/// `config` gets a `transaction` key.
 struct ImportedClient {
   std::string name;                       // of a consumer: its group.id; empty if not specified
   std::string stand_in;                   // names a group without a known group.id; the reader states that
@@ -106,7 +108,8 @@ struct ImportedClient {
   std::string commit;                     // the value of the scenario key `commit`; empty if not specified
   int instances = 1;                      // the producer's instances or the group's members
   bool has_counted_instances = false;     // a tool, the group's leader or a deployment shows all `instances`
-  std::string binding_handler;            // a value for `on.failure` that only a comment shows
+  bool is_example = false;                // no file describes it
+  std::string own_topic;                  // replaces the usual guess if `topics` is empty
   std::string dead_letter_topic;          // of `on.failure`; it is added if no file creates it
   std::vector<std::vector<std::string>> member_topics;  // by member, if they differ in any way; empty: all `topics`
   std::vector<std::pair<std::string, int>> assigned;    // the partitions of assign(); `topics` has their topics
@@ -116,6 +119,13 @@ struct ImportedClient {
   ScenarioKeys keys;  // further keys of the client; `pattern` replaces `topics`
   std::map<std::string, ImportedProfile> profiles;
   ClusterReference cluster;
+
+  // Only of a pipeline, whose consumer has the other values.
+  ImportedSettings output_config;  // of its producer
+  std::string output_topic;
+
+  bool is_pipeline() const { return keys.contains("delivery"); }
+  bool has_random_group() const { return keys.contains("group"); }
 };
 
 /// The environment of a container or an environment file that configures an application.

@@ -1,15 +1,35 @@
 #include "sim/scenario/import/missing_parts.hpp"
 
 #include <algorithm>
+#include <string>
+#include <string_view>
 
+#include "core/base/has_element.hpp"
 #include "sim/common/util/strings.hpp"
+#include "sim/scenario/import/assumed_topics.hpp"
 #include "sim/scenario/import/guesses.hpp"
 #include "sim/scenario/import/imported_users.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-constexpr int kScenarioReplicas = 3;  // without default.replication.factor
+// The binder of Spring Cloud Stream appends a UUID to this prefix.
+bool is_anonymous_group(const std::string& id) {
+  constexpr std::string_view kPrefix = "anonymous.";
+  constexpr std::size_t kUuidLength = 36;
+  return id.starts_with(kPrefix) && id.size() == kPrefix.size() + kUuidLength;
+}
+
+bool writes_transactions(const ImportedClient& client) {
+  const std::string id = value_in(client.config, "transactional.id");
+  return client.is_pipeline() ? client.keys.at("delivery") == "transactional" : !id.empty() && id != "null";
+}
+
+// The default of librdkafka is read_committed.
+bool reads_aborted_records(const ImportedClient& consumer) {
+  const std::string level = lower_case(value_in(consumer.config, "isolation.level"));
+  return level.empty() ? !consumer.librdkafka : level != "read_committed";
+}
 
 bool is_legal_topic_name(const std::string& name) {
   return name.size() <= 249 && name != "." && name != ".." &&
@@ -68,22 +88,39 @@ class PartCompleter {
     return true;
   }
 
+  ImportedTopic* find_topic(const std::string& name) {
+    const auto found = std::find_if(imported_.topics.begin(), imported_.topics.end(),
+                                    [&](const ImportedTopic& topic) { return topic.name == name; });
+    return found == imported_.topics.end() ? nullptr : &*found;
+  }
+
   // Adds a topic that no file creates.
   void add_topic(const std::string& name, bool is_example) {
-    if (std::any_of(imported_.topics.begin(), imported_.topics.end(),
-                    [&](const auto& other) { return other.name == name; }))
-      return;
-    imported_.topics.emplace_back().name = name;
-    imported_.topics.back().is_assumed = true;
+    if (find_topic(name) != nullptr) return;
+    ImportedTopic& topic = imported_.topics.emplace_back();
+    topic.name = name;
+    topic.is_assumed = true;
     const bool is_automatic = lower_case(value_in(plan_.config, "auto.create.topics.enable")) != "false";
     if (parse_count(value_in(plan_.config, "default.replication.factor"), 32'767) > brokers()) {
-      imported_.topics.back().replicas = std::to_string(brokers());
+      topic.replicas = std::to_string(brokers());
       remark("The topic " + name + " is assumed to exist with a lower replication factor than the default.");
     } else if (!is_automatic) {
       remark("The brokers do not create topics automatically. The topic " + name + " is assumed to exist.");
     }
+    guess_replication(topic, imported_, plan_);
     // The real cluster would create a client's topic with the defaults, even if it then rejects all writes.
-    if (is_example || !is_automatic) make_writable(imported_.topics.back());
+    if (is_example || !is_automatic) make_writable(topic, imported_, plan_);
+  }
+
+  // Adds an example topic for one client, and returns its name.
+  std::string add_dedicated_topic(const ImportedClient& client, const std::string& suffix) {
+    const std::string wanted = client.name + "-" + suffix;
+    const std::string stem = !client.name.empty() && is_legal_topic_name(wanted) ? wanted : suffix;
+    std::string name = stem;
+    for (int number = 2; find_topic(name) != nullptr; ++number) name = stem + "_" + std::to_string(number);
+    add_topic(name, true);
+    imported_.topics.back().is_dedicated = true;
+    return name;
   }
 
   void add_topic_of_pattern(const std::string& pattern) {
@@ -95,25 +132,11 @@ class PartCompleter {
     add_topic(name, true);
   }
 
-  void make_writable(ImportedTopic& topic) {
-    const std::string setting = "min.insync.replicas";
-    int min_isr = parse_count(value_in(plan_.config, setting));
-    for (const PlannedBroker& broker : plan_.brokers)
-      min_isr = std::max(min_isr, parse_count(value_in(broker.config, setting)));
-    const int replicas = parse_count(value_in(plan_.config, "default.replication.factor"));
-    if (min_isr <= std::min(replicas > 0 ? replicas : kScenarioReplicas, brokers())) return;
-    topic.replicas = std::to_string(std::min(min_isr + 1, brokers()));
-    const std::string assumption = "The brokers' " + setting + " is " + std::to_string(min_isr) + ", so the topic " +
-                                   topic.name + " is assumed to have ";
-    if (min_isr <= brokers()) return remark(assumption + topic.replicas + " replicas instead of the default.");
-    topic.config[setting] = topic.replicas;
-    remark(assumption + "a lower value. The cluster has only " + with_count(brokers(), "broker") + ".");
-  }
-
   // An example client gets the first user that may use a topic, so that its ACLs and quotas apply.
   ImportedClient example_client(std::string_view operation) {
     ImportedClient client;
     client.stand_in = "consumer";
+    client.is_example = true;
     for (const ImportedUser& user : imported_.users) {
       for (const ImportedTopic& topic : imported_.topics)
         if (!is_system_topic(topic.name) && user_may(user, operation, "topic", topic.name))
@@ -128,27 +151,71 @@ class PartCompleter {
     return client;
   }
 
+  ImportedClient example_producer() {
+    ImportedClient producer = example_client("write");
+    producer.config = safe_producer_settings(imported_.release.number);
+    return producer;
+  }
+
+  // The defaults of these settings can skip records or deliver aborted ones, and no file says that it has them.
+  ImportedClient example_consumer() {
+    ImportedClient consumer = example_client("read");
+    consumer.config["auto.offset.reset"] = "earliest";
+    if (std::any_of(imported_.producers.begin(), imported_.producers.end(), writes_transactions))
+      consumer.config["isolation.level"] = "read_committed";
+    return consumer;
+  }
+
+  // A group that reads aborted records must not meet a transactional producer only because of a guessed topic.
+  void separate_transactions() {
+    const auto& consumers = imported_.consumers;
+    for (ImportedClient& producer : imported_.producers)
+      if (producer.topics.empty() && writes_transactions(producer) &&
+          std::any_of(consumers.begin(), consumers.end(), reads_aborted_records))
+        producer.own_topic = add_dedicated_topic(producer, "output");
+    const auto has_known_transactions = [](const ImportedClient& producer) {
+      return !producer.topics.empty() && writes_transactions(producer);
+    };
+    if (std::none_of(imported_.producers.begin(), imported_.producers.end(), has_known_transactions)) return;
+    for (ImportedClient& consumer : imported_.consumers)
+      if (consumer.topics.empty() && !consumer.keys.contains("pattern") && reads_aborted_records(consumer))
+        consumer.own_topic = add_dedicated_topic(consumer, "input");
+  }
+
+  // A member without a partition has no records, so no fault can test it.
+  void guess_all_partitions() {
+    for (ImportedTopic& topic : imported_.topics) {
+      if (!topic.is_assumed) continue;
+      int members = 1;
+      for (const ImportedClient& client : imported_.consumers) {
+        const bool is_guessed = client.own_topic.empty() ? !topic.is_dedicated : client.own_topic == topic.name;
+        if (client.has_random_group() || !(client.topics.empty() ? is_guessed : has_element(client.topics, topic.name)))
+          continue;
+        int subscribers = client.instances;
+        for (const std::vector<std::string>& own : client.member_topics)
+          if (!own.empty() && !has_element(own, topic.name)) --subscribers;
+        members = std::max(members, subscribers);
+      }
+      guess_partitions(topic, members, imported_, plan_);
+    }
+  }
+
   void add_missing() {
-    const std::size_t created = imported_.topics.size();
     for (const auto* clients : {&imported_.producers, &imported_.consumers})
       for (const ImportedClient& client : *clients)
         for (const std::string& topic : client.topics) add_topic(topic, false);
-    for (const ImportedClient& client : imported_.consumers) {
+    for (ImportedClient& client : imported_.consumers) {
+      if (is_anonymous_group(client.name) && client.assigned.empty()) client.keys["group"] = "random";
       if (client.keys.contains("pattern")) add_topic_of_pattern(client.keys.at("pattern"));
-      if (!client.dead_letter_topic.empty()) add_topic(client.dead_letter_topic, false);
-      if (!client.binding_handler.empty())
-        remark("The function of a Spring Cloud Stream binding is assumed not to throw. If it does, add this to " +
-               (client.name.empty() ? "the group" : "the group " + client.name) +
-               ", with your share of such records: on.failure: " + client.binding_handler);
+      if (client.dead_letter_topic.empty()) continue;
+      add_topic(client.dead_letter_topic, false);
+      find_topic(client.dead_letter_topic)->is_dedicated = !has_element(client.topics, client.dead_letter_topic);
     }
-    if (imported_.topics.size() > created)
-      remark(std::string{"A topic that no file creates has the default partitions, replicas and settings of "} +
-             (imported_.nodes.empty() ? "the simulator. Your brokers may have other defaults." : "the brokers."));
     const auto remark_on_example = [&](const char* part) {
       remark(std::string{"The import did not find the definition of "} + part + ", so an example was added.");
     };
     if (std::all_of(imported_.topics.begin(), imported_.topics.end(),
-                    [](const auto& topic) { return is_system_topic(topic.name); })) {
+                    [](const auto& topic) { return is_system_topic(topic.name) || topic.is_dedicated; })) {
       remark_on_example(imported_.topics.empty() ? "a topic" : "a topic that is not internal");
       std::string name = "events";
       for (const ImportedUser& user : imported_.users)
@@ -157,15 +224,24 @@ class PartCompleter {
               !is_system_topic(acl.name))
             name = acl.name;
       add_topic(name, true);
+      find_topic(name)->is_dedicated = false;
     }
     if (imported_.producers.empty()) {
       remark_on_example("a producer");
-      imported_.producers.push_back(example_client("write"));
+      imported_.producers.push_back(example_producer());
     }
     if (imported_.consumers.empty()) {
       remark_on_example("a consumer");
-      imported_.consumers.push_back(example_client("read"));
+      imported_.consumers.push_back(example_consumer());
     }
+    for (ImportedClient& client : imported_.consumers)
+      if (client.is_pipeline()) client.output_topic = add_dedicated_topic(client, "output");
+    separate_transactions();
+    guess_all_partitions();
+    if (std::any_of(imported_.topics.begin(), imported_.topics.end(), [](const auto& it) { return it.is_assumed; }))
+      remark(
+          "A topic that no file creates has the defaults of the brokers, as far as the files decide them. Its other "
+          "values are safe guesses, so compare them with your topic.");
   }
 
   ImportedConfig& imported_;

@@ -3,6 +3,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/has_element.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/cluster_plan.hpp"
@@ -53,7 +54,7 @@ const char* why_renamed(const std::string& wanted, const std::string& name) {
              : "A scenario does not allow the characters or the length of its real name.";
 }
 
-constexpr const char* kExampleTransaction = "100 records";
+constexpr const char* kExampleTransaction = "100ms";  // a count could outlast transaction.timeout.ms
 constexpr const char* kExampleProcessing = "1ms";
 constexpr const char* kExampleKeys = "uniform(1000)";
 constexpr std::size_t kMostAssumedTopics = 100;  // of one group
@@ -75,14 +76,20 @@ class ScenarioWriter {
     put_field(root, "duration", scalar_node("30s"));
     put_field(root, "cluster", cluster());
     put_field(root, "topics", std::move(all_topics));
-    Node producers = map_node(), consumers = map_node(), timeline = list_node({});
+    Node producers = map_node(), consumers = map_node(), pipelines = map_node(), timeline = list_node({});
     // The groups get their names first, because the name of a group is its group.id.
-    for (const ImportedClient& client : imported_.consumers) put_consumer(consumers, client);
+    for (const ImportedClient& client : imported_.consumers)
+      if (client.is_pipeline())
+        put_pipeline(pipelines, client);
+      else
+        put_consumer(consumers, client);
     for (const ImportedClient& client : imported_.producers) put_producer(producers, client);
     put_example_load(producers);
+    for (Field& producer : producers.fields) producer.value.find("rate")->text = example_rate(producer_instances_);
     state_load();
     put_field(root, "producers", std::move(producers));
-    put_field(root, "consumers", std::move(consumers));
+    if (!pipelines.fields.empty()) put_field(root, "pipelines", std::move(pipelines));
+    if (!consumers.fields.empty()) put_field(root, "consumers", std::move(consumers));
     for (const auto& entry : user_entries(needed_, imported_)) {
       timeline.items.push_back(map_node());
       for (const auto& [key, value] : entry) put_field(timeline.items.back(), key, scalar_node(value));
@@ -105,13 +112,25 @@ class ScenarioWriter {
     return used_topics_.contains({topic, std::string{operation}});
   }
 
-  // Without records, no fault of a consumer has an effect, so each subscription needs a topic with a producer.
+  // Without records, no fault of a consumer has an effect, so each subscription needs a topic with a producer. So does
+  // each topic that a client names or that the import has added, because a review cannot test a topic without records.
   void put_example_load(Node& producers) {
     ImportedClient load;
     load.name = "example-load";
+    load.config = safe_producer_settings(imported_.release.number);
+    load.is_example = true;
     const auto is_fed = [&](const std::string& topic) {
       return is_used(scenario_name_of(topic), "write") || std::count(load.topics.begin(), load.topics.end(), topic) > 0;
     };
+    for (const ImportedTopic& topic : imported_.topics) {
+      const auto names_it = [&](const ImportedClient& client) {
+        return !client.is_example && has_element(client.topics, topic.name);
+      };
+      const bool needs_records = topic.is_assumed
+                                     ? is_used(scenario_name_of(topic.name), "read")
+                                     : std::any_of(imported_.consumers.begin(), imported_.consumers.end(), names_it);
+      if (needs_records && !is_system_topic(topic.name) && !is_fed(topic.name)) load.topics.push_back(topic.name);
+    }
     for (const std::vector<std::string>& topics : subscriptions_) {
       const auto first = std::find_if_not(topics.begin(), topics.end(), is_system_topic);
       if (first != topics.end() && std::none_of(topics.begin(), topics.end(), is_fed)) load.topics.push_back(*first);
@@ -161,11 +180,24 @@ class ScenarioWriter {
       if (!broker.config.empty()) put_field(per_broker, std::to_string(id), settings_node(broker.config));
     }
     if (!racks.empty()) put_field(node, "racks", list_node(racks));
+    if (plan_.has_assumed_controllers) guess_controllers(node, {racks.begin(), racks.end()});
     if (plan_.log_dirs > 1) set_key(node, "disk/dirs", scalar_node(std::to_string(plan_.log_dirs)));
     if (!plan_.disk_capacity.empty()) set_key(node, "disk/capacity", scalar_node(plan_.disk_capacity));
     put_config(node, plan_.config);
     if (!per_broker.fields.empty()) put_field(node, "brokers.config", std::move(per_broker));
     return node;
+  }
+
+  // One of two zones would have the majority of the guessed quorum, so the third controller gets a site of its own.
+  void guess_controllers(Node& cluster, const std::set<std::string>& zones) {
+    guesses_.push_back({{"cluster", "controllers"}, "the number of your controllers"});
+    if (zones.size() != 2) return;
+    std::vector<std::string> racks{zones.begin(), zones.end()};
+    racks.push_back(zones.contains("third-site") ? *zones.rbegin() + "-2" : "third-site");
+    put_field(cluster, "controllers.rack", list_node(racks));
+    guesses_.push_back({{"cluster", "controllers.rack"}, "the zones of your controllers"});
+    remark("The brokers are in two zones. The cluster survives the loss of either only with a controller at a third "
+           "site, which is assumed.");
   }
 
   // Returns the assignment with the broker ids of the scenario. It is empty if an id is unknown.
@@ -210,10 +242,11 @@ class ScenarioWriter {
         guesses_.push_back({{"topics", name}, "add its replication.factor"});
       put_config(node, topic.config);
       put_field(map, name, std::move(node));
-      if (topic.is_assumed) guesses_.push_back({{"topics", name}, "add its partitions, replication.factor and config"});
+      if (topic.is_assumed) guesses_.push_back({{"topics", name}, "its partitions, replication.factor and config"});
       if (topic.may_have_more_partitions) guesses_.push_back({{"topics", name, "partitions"}, "it may have more"});
       original_topics_.push_back(topic.name);
       topics_.push_back(name);
+      if (topic.is_dedicated) dedicated_.insert(name);
       const std::string policy = topic.config.contains("cleanup.policy") ? topic.config.at("cleanup.policy")
                                                                          : value_in(plan_.config, "log.cleanup.policy");
       if (policy.find("compact") != std::string::npos) compacted_.insert(name);
@@ -221,28 +254,40 @@ class ScenarioWriter {
     return map;
   }
 
+  // Returns the original names of the topics for a client whose files name none.
+  std::vector<std::string> guess_topics(const ImportedClient& client, const std::string& operation) {
+    if (!client.own_topic.empty()) {
+      remark("A consumer with isolation.level=read_uncommitted would read the aborted records of a transactional "
+             "producer. The files do not say that they share a topic, so the topic " +
+             client.own_topic + " is an example that separates them.");
+      return {client.own_topic};
+    }
+    // complete_topics_and_clients() ensures that there is such a topic.
+    std::vector<std::string> shared;
+    for (std::size_t i = 0; i < topics_.size(); ++i)
+      if (!is_system_topic(original_topics_[i]) && !dedicated_.contains(topics_[i]))
+        shared.push_back(original_topics_[i]);
+    const bool uses_one = operation == "write" || client.is_pipeline() || topics_.size() > kMostAssumedTopics;
+    // A topic that is not compacted needs no assumption about keys.
+    const auto plain = std::find_if(shared.begin(), shared.end(), [&](const std::string& topic) {
+      return !compacted_.contains(scenario_name_of(topic));
+    });
+    if (uses_one) shared = {plain == shared.end() ? shared.at(0) : *plain};
+    if (topics_.size() == dedicated_.size() + 1) return shared;
+    const bool has_internal = std::any_of(original_topics_.begin(), original_topics_.end(), is_system_topic);
+    const std::string subscription = has_internal ? "all topics that are not internal" : "all topics";
+    remark((operation == "write" ? "A producer without a known topic is assumed to write to "
+                                 : "A group without known topics is assumed to subscribe to ") +
+           (uses_one ? scenario_name_of(shared.front()) : subscription) + ".");
+    return shared;
+  }
+
   // Returns the scenario's names of the topics that a client uses, and records that it needs a permission for them.
   std::vector<std::string> use_topics(const ImportedClient& client, const std::string& operation) {
-    // complete_topics_and_clients() ensures that there is such a topic.
-    auto first = static_cast<std::size_t>(
-        std::find_if_not(original_topics_.begin(), original_topics_.end(), is_system_topic) - original_topics_.begin());
-    // A topic that is not compacted needs no assumption about keys.
-    for (std::size_t i = topics_.size(); i-- > 0;)
-      if (!is_system_topic(original_topics_[i]) && !compacted_.contains(topics_[i])) first = i;
-    const bool has_internal = std::any_of(original_topics_.begin(), original_topics_.end(), is_system_topic);
-    const bool uses_one = operation == "write" || topics_.size() > kMostAssumedTopics;
-    if (client.topics.empty() && topics_.size() > 1) {
-      const std::string subscription = has_internal ? "all topics that are not internal" : "all topics";
-      remark((operation == "write" ? "A producer without a known topic is assumed to write to "
-                                   : "A group without known topics is assumed to subscribe to ") +
-             (uses_one ? topics_.at(first) : subscription) + ".");
-    }
+    const std::vector<std::string> wanted = client.topics.empty() ? guess_topics(client, operation) : client.topics;
     std::vector<std::string> names;
     for (std::size_t i = 0; i < topics_.size(); ++i) {
-      const bool is_named =
-          std::find(client.topics.begin(), client.topics.end(), original_topics_[i]) != client.topics.end();
-      const bool is_assumed = uses_one ? i == first : !is_system_topic(original_topics_[i]);
-      if (!(client.topics.empty() ? is_assumed : is_named)) continue;
+      if (!has_element(wanted, original_topics_[i])) continue;
       names.push_back(topics_[i]);
       used_topics_.emplace(topics_[i], operation);
       needed_.push_back({client.principal, operation, "topic", original_topics_[i], topics_[i]});
@@ -270,7 +315,8 @@ class ScenarioWriter {
     put_field(node, names.size() == 1 ? "topic" : "topics",
               names.size() == 1 ? scalar_node(names.front()) : list_node(names));
     if (client.instances > 1) put_field(node, "instances", scalar_node(std::to_string(client.instances)));
-    put_field(node, "rate", scalar_node("100/s"));
+    put_field(node, "rate", scalar_node(""));  // it depends on the number of all instances
+    producer_instances_ += client.instances;
     if (std::any_of(names.begin(), names.end(), [&](const std::string& name) { return compacted_.contains(name); })) {
       remark("A compacted topic needs keys, so its producer gets example keys.");
       put_field(node, "key", scalar_node(kExampleKeys));
@@ -283,6 +329,7 @@ class ScenarioWriter {
     const std::string name = unique_name(client.name, "producer", false);
     put_field(producers, name, std::move(node));
     put_profiles("producers." + name, ".instances", client);
+    if (client.is_example) guesses_.push_back({{"producers", name, "config"}, "the settings of your producer"});
     guesses_.push_back({{"producers", name, "rate"}, "the records that each instance sends"});
     guesses_.push_back({{"producers", name, "key"}, "the number of different keys"});
     if (client.topics.empty()) guesses_.push_back({{"producers", name, "topic"}, "the topic that it writes to"});
@@ -312,13 +359,18 @@ class ScenarioWriter {
     }
     const std::vector<std::string> names = use_topics(client, "read");
     subscriptions_.insert(subscriptions_.end(), client.member_topics.begin(), client.member_topics.end());
-    subscriptions_.emplace_back();
-    for (std::size_t i = 0; i < topics_.size(); ++i)
-      if (std::count(names.begin(), names.end(), topics_[i]) > 0) subscriptions_.back().push_back(original_topics_[i]);
+    subscriptions_.push_back(original_names_of(names));
     std::vector<std::string> partitions;
     for (const auto& [topic, number] : client.assigned)
       partitions.push_back(scenario_name_of(topic) + "-" + std::to_string(number));
     put_field(node, partitions.empty() ? "topics" : "assign", list_node(partitions.empty() ? names : partitions));
+  }
+
+  std::vector<std::string> original_names_of(const std::vector<std::string>& names) const {
+    std::vector<std::string> originals;
+    for (std::size_t i = 0; i < topics_.size(); ++i)
+      if (has_element(names, topics_[i])) originals.push_back(original_topics_[i]);
+    return originals;
   }
 
   std::string scenario_name_of(const std::string& topic) const {
@@ -331,7 +383,7 @@ class ScenarioWriter {
     Node node = map_node();
     put_subscription(node, client);
     const ImportedSettings& config = client.config;
-    if (client.instances > 1) put_field(node, "members", members_of(client));
+    if (client.instances > 1 && !client.has_random_group()) put_field(node, "members", members_of(client));
     put_field(node, "process", scalar_node(kExampleProcessing));
     const bool manual_commit = lower_case(value_in(config, "enable.auto.commit")).starts_with('f');
     if (manual_commit && client.commit.empty())
@@ -339,30 +391,70 @@ class ScenarioWriter {
     if (manual_commit || !client.commit.empty())
       put_field(node, "commit", scalar_node(client.commit.empty() ? "sync" : client.commit));
     put_client_keys(node, client, config);
+    if (!client.dead_letter_topic.empty())
+      set_key(node, "on.failure/then", scalar_node("dead_letter(" + scenario_name_of(client.dead_letter_topic) + ")"));
     const std::string name = unique_name(client.name.empty() ? client.stand_in : client.name, "consumer", false);
     if (client.name.empty() && client.stand_in.empty())
       remark("The import found no group.id for a consumer, so its group is named " + name + ".");
-    if (!client.name.empty()) needed_.push_back({client.principal, "read", "group", client.name, name});
+    if (!client.name.empty() && !client.has_random_group())
+      needed_.push_back({client.principal, "read", "group", client.name, name});
     if (!client.name.empty() && name != client.name)
       remark("The group " + client.name + " is named " + name + ". " + why_renamed(client.name, name));
     if (!client.name.empty() && !groups_.insert(client.name).second)
       remark("Several consumers have the group.id " + client.name + ". In the scenario, each has its own group.");
     put_field(consumers, name, std::move(node));
     put_profiles("consumers." + name, ".members", client);
-    if (!client.has_counted_instances && client.assigned.empty())
+    if (client.has_random_group())
+      remark("The binding " + name + " has no group, so it gets a new group id at each start." +
+             (client.instances > 1 ? " The scenario has only one of its consumers." : ""));
+    else if (!client.has_counted_instances && client.assigned.empty())
       guesses_.push_back(client.instances > 1 ? Guess{{"consumers", name, "members"}, "add those of other instances"}
                                               : Guess{{"consumers", name}, "add its members, if it has several"});
     guesses_.push_back({{"consumers", name, "process"}, "the time to process one record"});
-    guesses_.push_back({{"consumers", name, "on.failure", "fail"}, "the records for which the listener throws"});
+    guesses_.push_back({{"consumers", name, "on.failure", "fail"}, "the share of records for which the code throws"});
+    if (client.is_example) guesses_.push_back({{"consumers", name, "config"}, "the settings of your consumer"});
     if (client.topics.empty()) guesses_.push_back({{"consumers", name, "topics"}, "the topics that it reads"});
     if (client.commit.empty()) guesses_.push_back({{"consumers", name, "commit"}, "when the code commits"});
+  }
+
+  void put_pipeline(Node& pipelines, const ImportedClient& client) {
+    Node node = map_node();
+    const std::vector<std::string> inputs = use_topics(client, "read");
+    subscriptions_.push_back(original_names_of(inputs));
+    const std::string output = scenario_name_of(client.output_topic);
+    used_topics_.emplace(output, "write");
+    const std::string group = unique_name(client.name, "streams-group", false);
+    if (!client.name.empty() && group != client.name)
+      remark("The group " + client.name + " is named " + group + ". " + why_renamed(client.name, group));
+    const std::string name = unique_name(client.name.empty() ? "" : group + "-streams", "streams", false);
+    put_field(node, "from", list_node(inputs));
+    put_field(node, "to", scalar_node(output));
+    put_field(node, "group", scalar_node(group));
+    if (client.instances > 1) put_field(node, "instances", scalar_node(std::to_string(client.instances)));
+    put_field(node, "process", scalar_node(kExampleProcessing));
+    // repaired_scenario() lists the keys that only a group can have.
+    put_client_keys(node, client, {});
+    if (!client.config.empty()) put_field(node, "consumer.config", settings_node(client.config));
+    if (!client.output_config.empty()) put_field(node, "producer.config", settings_node(client.output_config));
+    put_field(pipelines, name, std::move(node));
+    put_profiles("pipelines." + name, ".instances", client);
+    if (!client.has_counted_instances)
+      guesses_.push_back(client.instances > 1 ? Guess{{"pipelines", name, "instances"}, "add those of other processes"}
+                                              : Guess{{"pipelines", name}, "add its instances, if it has several"});
+    if (client.topics.empty()) guesses_.push_back({{"pipelines", name, "from"}, "the topics that it reads"});
+    guesses_.push_back({{"pipelines", name, "to"}, "the topic that it writes to"});
+    guesses_.push_back({{"pipelines", name, "process"}, "the time to process one record"});
   }
 
   void put_profiles(const std::string& path, const std::string& count_key, const ImportedClient& client) {
     for (const auto& [profile, changes] : client.profiles) {
       Node* const variant = variants_.find(variant_of_[profile]);
       if (variant == nullptr) continue;
-      if (!changes.config.empty()) put_field(*variant, path + ".config", settings_node(changes.config));
+      if (!changes.config.empty())
+        put_field(*variant, path + (client.is_pipeline() ? ".consumer.config" : ".config"),
+                  settings_node(changes.config));
+      if (!changes.output_config.empty())
+        put_field(*variant, path + ".producer.config", settings_node(changes.output_config));
       if (changes.instances > 0) put_field(*variant, path + count_key, scalar_node(std::to_string(changes.instances)));
       if (!client.config.contains("transactional.id") && is_transactional(changes.config))
         set_key(*variant, path + ".transaction/every", scalar_node(kExampleTransaction));
@@ -405,7 +497,8 @@ class ScenarioWriter {
   Node variants_ = map_node();
   std::map<std::string, std::string> variant_of_;      // by profile
   std::vector<std::string> original_topics_, topics_;  // the names of the topics in the files and in the scenario
-  std::set<std::string> taken_, compacted_;
+  std::set<std::string> taken_, compacted_, dedicated_;
+  int producer_instances_ = 0;
   std::map<std::string, int> partitions_;  // by topic, for name_problem()
 };
 

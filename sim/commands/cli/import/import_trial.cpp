@@ -42,7 +42,6 @@ void check_min_isr(const Scenario& scenario, ImportTrial& trial) {
 // Batching and transactions cause short waits in a healthy cluster.
 bool is_malfunction(const Problem& problem) {
   constexpr Duration kLongestHealthyWait = 2s;
-  if (problem.figure == Figure::given_up) return false;  // the share of failing records is a guess
   if (problem.of_start_up || problem.figure == Figure::none) return false;
   return !is_time(problem.kind) || problem.total > kLongestHealthyWait.count();
 }

@@ -141,6 +141,12 @@ void assign_containers(std::vector<Application>& applications, ImportedConfig& i
       applications.push_back({"", has_name(environment.variables, is_quarkus_name), {}, &environment});
 }
 
+// The keys of `on.failure`.
+ScenarioKeys error_handling(ScenarioKeys keys) {
+  std::erase_if(keys, [](const auto& entry) { return !entry.first.starts_with("on.failure/"); });
+  return keys;
+}
+
 // Returns the changes that a profile makes. A setting or key that the profile lacks returns to its default.
 ImportedProfile profile_difference(const ImportedClient& base, const ImportedClient& other, Section section,
                                    Release release) {
@@ -157,6 +163,12 @@ ImportedProfile profile_difference(const ImportedClient& base, const ImportedCli
     if (!base.keys.contains(key) || base.keys.at(key) != value) profile.keys[key] = value;
   for (const auto& [key, value] : base.keys)
     if (!other.keys.contains(key)) profile.keys[key] = key == "static" ? "false" : "0s";
+  if (other.output_config != base.output_config) {
+    ImportedClient base_output, other_output;
+    base_output.config = base.output_config;
+    other_output.config = other.output_config;
+    profile.output_config = profile_difference(base_output, other_output, Section::producer, release).config;
+  }
   if (other.commit != base.commit) profile.keys["commit"] = other.commit.empty() ? "auto" : other.commit;
   if (other.instances != base.instances) profile.instances = other.instances;
   return profile;
@@ -257,12 +269,21 @@ class ApplicationReader {
         omit("it turns a producer's transactions on or off; import it with --profile");
         continue;
       }
-      if (client.binding_handler != other.binding_handler) {
+      if (client.is_pipeline() && other.is_pipeline() && client.keys.at("delivery") != other.keys.at("delivery")) {
+        omit("it changes processing.guarantee; import it with --profile");
+        continue;
+      }
+      if (client.has_random_group() != other.has_random_group()) {
+        omit("it adds or removes the group of a binding; import it with --profile");
+        continue;
+      }
+      if (error_handling(client.keys) != error_handling(other.keys)) {
         omit("it changes the retries or the dead letter topic of a binding; import it with --profile");
         continue;
       }
       ImportedProfile changes = profile_difference(client, other, section, imported_.release.number);
-      if (changes.config.empty() && changes.keys.empty() && changes.instances == 0) continue;
+      if (changes.config.empty() && changes.output_config.empty() && changes.keys.empty() && changes.instances == 0)
+        continue;
       client.profiles[profile] = std::move(changes);
       if (std::count(imported_.profiles.begin(), imported_.profiles.end(), profile) == 0)
         imported_.profiles.push_back(profile);

@@ -23,6 +23,11 @@ void ClientDraft::set_below(std::string_view prefix, bool shared) {
     if (!shared || find_visible_setting(kDefaultRelease, section_, name) != nullptr) set(name, property);
 }
 
+void ClientDraft::ignore(const std::string& name, const std::string& reason) {
+  if (AppProperty* property = source(name)) omit_property(*property, reason, *imported_, OmissionKind::unused);
+  values_.erase(name);
+}
+
 AppProperty* ClientDraft::source(const std::string& name) const {
   const auto found = values_.find(name);
   return found == values_.end() ? nullptr : found->second.source;
@@ -90,22 +95,32 @@ void read_streams(const std::string& prefix, AppProperty* application_id, Client
     producer.set_default("delivery.timeout.ms", "2147483647");
     producer.set_default("transaction.timeout.ms", "10000");
   }
-  consumer.set_default("auto.commit.interval.ms", exactly_once ? "100" : "30000");
-  consumer.set("auto.commit.interval.ms", properties.find(prefix + "commit.interval.ms"));
-  ImportedClient& group = clients.consumers["streams"] = consumer.finish();
-  group.config.erase("enable.auto.commit");  // Kafka Streams ignores it
-  group.instances = take_concurrency(properties.find(prefix + "num.stream.threads"), properties, imported);
-  ImportedClient& output = clients.producers["streams"] = producer.finish();
-  output.name = group.name.empty() ? "streams-output" : group.name + "-output";
-  imported.remark("Kafka Streams is imported as a group with automatic commits and a producer.");
-  imported.remark("Its topology and state are not imported. Describe them under pipelines.");
-  if (!exactly_once) return;
-  group.config["isolation.level"] = "read_committed";  // Kafka Streams overrides these three settings
-  output.config["enable.idempotence"] = "true";
-  output.config["transactional.id"] = "streams";
-  if (const int interval = parse_count(setting_of(group, "auto.commit.interval.ms"), 2'000'000'000); interval > 0)
-    output.keys["transaction/every"] = std::to_string(interval) + "ms";
-  imported.remark("Unlike with exactly-once processing, the group commits its offsets outside the transactions.");
+  AppProperty* const commit_interval = properties.find(prefix + "commit.interval.ms");
+  if (exactly_once)
+    consumer.set("auto.commit.interval.ms", commit_interval);  // it has the same range
+  else if (commit_interval != nullptr)
+    omit_property(*commit_interval, "the pipeline commits after each poll", imported);
+  ImportedClient& pipeline = clients.consumers["streams"] = consumer.finish();
+  const int interval = parse_count(setting_of(pipeline, "auto.commit.interval.ms"), 2'000'000'000);
+  pipeline.instances = take_concurrency(properties.find(prefix + "num.stream.threads"), properties, imported);
+  pipeline.output_config = producer.finish().config;
+  pipeline.keys["delivery"] = exactly_once ? "transactional" : "at_least_once";
+  // Kafka Streams ignores or overrides these settings.
+  for (const char* name : {"enable.auto.commit", "auto.commit.interval.ms"}) pipeline.config.erase(name);
+  pipeline.output_config.erase("transactional.id");
+  imported.remark(
+      "Kafka Streams is imported as a pipeline with one output for each input, and one instance for each thread. Its "
+      "topology and its state stores are not imported.");
+  if (!exactly_once)
+    return imported.remark(
+        "The pipeline commits after each poll. Kafka Streams commits every commit.interval.ms, by default 30 s, so it "
+        "repeats more records after a crash.");
+  pipeline.config["isolation.level"] = "read_committed";
+  pipeline.output_config["enable.idempotence"] = "true";
+  const bool has_interval = commit_interval != nullptr && interval > 0;
+  if (commit_interval != nullptr && !has_interval)
+    imported.remark("The pipeline has Kafka Streams' default commit.interval.ms of 100 ms.");
+  pipeline.keys["transaction/every"] = std::to_string(has_interval ? interval : 100) + "ms";
 }
 
 }  // namespace kafkasim::sim

@@ -30,6 +30,8 @@ class ClientDraft {
   void set(const std::string& name, AppProperty* property, bool converts = false);
   /// Sets the Kafka settings below `prefix`. With `shared`, it skips the names that this kind of client lacks.
   void set_below(std::string_view prefix, bool shared);
+  /// Removes the value of a property, and lists the property with this reason.
+  void ignore(const std::string& name, const std::string& reason);
   /// Returns the property that has set `name`, or null.
   AppProperty* source(const std::string& name) const;
   Section section() const { return section_; }
@@ -74,7 +76,8 @@ void apply_container(ImportedClient& consumer, AppProperty* ack_mode, bool takes
 void read_bindings(const ClientDraft& producer, const ClientDraft& consumer, AppProperties& properties,
                    AppClients& clients, ImportedConfig& imported);
 
-/// Reads the Kafka Streams settings below `prefix` into drafts that may have settings already.
+/// Reads the Kafka Streams settings below `prefix` into drafts that may have settings already, and adds the pipeline
+/// `streams` to the consumers.
 void read_streams(const std::string& prefix, AppProperty* application_id, ClientDraft producer, ClientDraft consumer,
                   AppProperties& properties, AppClients& clients, ImportedConfig& imported);
 

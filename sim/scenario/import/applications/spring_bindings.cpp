@@ -62,10 +62,18 @@ struct StreamBinding {
     return !properties.below("spring.cloud.stream.kafka.streams.").empty() && properties.below(kBinder).empty();
   }
 
+  // The binder then invents a group id at each start.
+  bool is_anonymous() const {
+    const AppProperty* group = common("group");
+    return group == nullptr || properties.expand(group->value) == "";
+  }
+
   void configure(ClientDraft& draft) const {
     const std::string side{section_name(draft.section())};
     draft.set_below(std::string{kBinder} + "configuration.", true);
     draft.set_below(kBinder + side + "properties.", false);
+    if (draft.section() == Section::consumer && is_anonymous())
+      draft.ignore("group.id", "the binder ignores it; a binding needs its own `group`");
     draft.set_below("spring.cloud.stream.kafka.default." + side + ".configuration.", false);
     draft.set_below("spring.cloud.stream.kafka.bindings." + name + "." + side + ".configuration.", false);
   }
@@ -108,7 +116,7 @@ struct StreamBinding {
   // Returns "" if the binding has none. Its properties stay unread, and so are listed, if the name is not certain.
   std::string dead_letter_topic(const ImportedClient& client) const {
     AppProperty* const own_name = extended("consumer.dlqname");
-    if (common("group") == nullptr || client.topics.empty() || (own_name == nullptr && client.topics.size() > 1))
+    if (is_anonymous() || client.topics.empty() || (own_name == nullptr && client.topics.size() > 1))
       return "";
     if (letters_of(properties.take_text(extended("consumer.enabledlq"), imported)) != "true") return "";
     const std::string topic = properties.take_text(own_name, imported);
@@ -127,11 +135,12 @@ struct StreamBinding {
 
   ImportedClient consumer(ClientDraft draft) const {
     configure(draft);
-    draft.set("group.id", common("group"));
+    if (!is_anonymous() || draft.source("group.id") == nullptr) draft.set("group.id", common("group"));
     draft.set("auto.offset.reset", extended("consumer.startoffset"), true);
-    draft.set_default("auto.offset.reset", common("group") != nullptr ? "earliest" : "latest");
+    draft.set_default("auto.offset.reset", is_anonymous() ? "latest" : "earliest");
     ImportedClient client = draft.finish();
     if (setting_of(client, "enable.auto.commit") == "true") client.config.try_emplace("auto.commit.interval.ms", "100");
+    if (client.name.empty() && is_anonymous()) client.keys["group"] = "random";
     if (client.name.empty()) client.name = name;
     client.topics = topics();
     client.cluster.bootstrap = bootstrap();

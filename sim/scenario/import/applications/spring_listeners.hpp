@@ -18,8 +18,7 @@ struct BindingRetries {
 /// Sets `on.failure` as DefaultErrorHandler behaves. A batch listener gets all records of a poll.
 void add_default_error_handler(ImportedClient& consumer, bool takes_batches, ImportedConfig& imported);
 
-/// Describes KafkaMessageChannelBinder's handling as `on.failure` in a comment. The key is not set, because each retry
-/// stops the consumer for seconds: a guessed share of failures would hide the effects of the faults in a review.
+/// Sets `on.failure` as KafkaMessageChannelBinder behaves.
 void add_binding_retries(ImportedClient& consumer, const BindingRetries& retries, ImportedConfig& imported);
 
 /// A container without automatic commits commits its start positions if auto.offset.reset is `latest`.

@@ -139,7 +139,7 @@ class ClientImport {
 
   // The container turns automatic commits off unless the application asks for them.
   void add_spring_container(ImportedClient& client, const Group& group) {
-    if (client.keys.contains("on.failure/then") || !client.binding_handler.empty())
+    if (client.keys.contains("on.failure/then") || client.is_pipeline())
       return;  // the application's files have said more
     if (!groups_.contains(client.name) || !groups_.at(client.name).commits_automatically)
       client.config.try_emplace("enable.auto.commit", "false");

@@ -32,8 +32,8 @@ JOINED = "Successfully joined group with generation Generation{generationId=2, m
 LISTENER = "INFO 1 --- [r#0-0-C-1] KafkaMessageListenerContainer : g: partitions assigned: [t-3]"
 BINDER = f"INFO [container-0-C-1] {ADDED}t-3"
 # The defaults of DefaultErrorHandler, and of ConsumerProperties in Spring Cloud Stream.
-HANDLER = {"fail": "0.1%", "retries": 9, "backoff": "0s", "then": "skip"}
-BINDING = {"fail": "0.1%", "retries": 2, "backoff": "1000ms", "backoff.max": "10000ms", "then": "skip"}
+HANDLER = {"fail": "0%", "retries": 9, "backoff": "0s", "then": "skip"}
+BINDING = {"fail": "0%", "retries": 2, "backoff": "1000ms", "backoff.max": "10000ms", "then": "skip"}
 
 
 def logged_member(number, topic, records=500):
@@ -58,7 +58,8 @@ LOGS = {
         f"{JAVA}Subscribed to pattern: 't|u.*'\n{ADDED}t-3",
         {"topics": FOUR["topics"], "consumers/g/pattern": "t|u.*", "consumers/g/topics": None}, set()),
     "pattern without a known topic": (
-        JAVA + r"Subscribed to pattern: '(eu|us)\.orders-\d+'", {"topics": {"eu.orders-1": {}}}, set()),
+        JAVA + r"Subscribed to pattern: '(eu|us)\.orders-\d+'",
+        {"topics": {"eu.orders-1": {"config": {"min.insync.replicas": 2}}}}, set()),
     "pattern on the broker": (
         f"{JAVA}Subscribing to regular expression t.* (org.apache.Consumer)", {"consumers/g/pattern": "t.*"}, set()),
     "list before the logger": (ADDED + "t-0, t-3 (org.apache.kafka.Coordinator)", FOUR, set()),
@@ -109,7 +110,7 @@ LOGS = {
     "Spring's container beside its file": (
         fenced("spring.kafka.consumer.group-id=g\nspring.kafka.listener.ack-mode=record", LISTENER),
         {"consumers/g/commit": "sync.record", "consumers/g/config": None}, set()),
-    "Spring's binder": (BINDER, {"consumers/g/on.failure": None}, set()),
+    "Spring's binder": (BINDER, {"consumers/g/on.failure": BINDING}, set()),
     "no container": (f"{ADDED}t-3", {"consumers/g/commit": None, "consumers/g/on.failure": None}, set()),
     "share consumer": (f"{SHARE}Subscribed to topics: t", SHARED | {"consumers/g/topics": ["t"]}, set()),
     "share consumer's assignment": (f"{SHARE}Reconciling assignment with local epoch 1{CHANGES}", FOUR | SHARED, set()),
@@ -191,7 +192,7 @@ FRAGMENT = '"group.id": "g",\n"session.timeout.ms": 20000\n'
 ONE_CLIENT = LIBRDKAFKA | {"consumers/g/config": TIMEOUT}
 TWO_CLIENTS = LIBRDKAFKA | {
     "consumers/g/config": TIMEOUT | {"auto.offset.reset": "earliest", "enable.auto.commit": False},
-    "producers": {"producer": {"topic": "events", "rate": "100/s", "client": "librdkafka", "config": {"acks": 1}}}}
+    "producers": {"producer": {"topic": "events", "rate": "20/s", "client": "librdkafka", "config": {"acks": 1}}}}
 BASE = "base = {'session.timeout.ms': 20000}\n"
 ONE_PRODUCER = {"producers": TWO_CLIENTS["producers"]}
 CODE = {
@@ -249,7 +250,7 @@ VARIABLES = {
     "hosts of ZooKeeper": ("broker.id=1\nzookeeper.connect=${A}:1,${B}:1,${C}:1", {"cluster/zookeeper": 3}, set()),
     "directories": (NODE + "log.dirs=${DATA}/a,${DATA}/b", {"cluster/disk": {"dirs": 2}}, set()),
     "transactional id": (
-        "acks=all\ntransactional.id=tx-${POD}", {"producers/producer/transaction/every": "100 records"}, set()),
+        "acks=all\ntransactional.id=tx-${POD}", {"producers/producer/transaction/every": "100ms"}, set()),
 }
 
 
@@ -260,37 +261,25 @@ def binding(*properties):
 
 
 DEAD_LETTERS = "kafka.*.consumer.enable-dlq=true"
-# The text, on.failure in the scenario, and on.failure in a comment.
+# The text, and on.failure in the scenario.
 HANDLERS = {
-    "the defaults": (binding(), None, BINDING),
-    "a log": (BINDER, None, BINDING),
+    "the defaults": (binding(), BINDING),
+    "a log": (BINDER, BINDING),
     "its own retries": (
         binding("*.consumer.max-attempts=5", "default.consumer.back-off-initial-interval=70"),
-        None, BINDING | {"retries": 4, "backoff": "70ms"}),
+        BINDING | {"retries": 4, "backoff": "70ms"}),
     "a low limit of the backoff": (
-        binding("*.consumer.back-off-max-interval=70"), None, BINDING | {"backoff": "70ms", "backoff.max": "70ms"}),
-    "one attempt": (binding("*.consumer.max-attempts=1"), HANDLER, None),
-    "batches": (binding("*.consumer.batch-mode=true"), HANDLER, None),
-    "dead letters": (binding(DEAD_LETTERS), None, BINDING | {"then": "dead_letter(error.t.g)"}),
+        binding("*.consumer.back-off-max-interval=70"), BINDING | {"backoff": "70ms", "backoff.max": "70ms"}),
+    "one attempt": (binding("*.consumer.max-attempts=1"), HANDLER),
+    "batches": (binding("*.consumer.batch-mode=true"), HANDLER),
+    "dead letters": (binding(DEAD_LETTERS), BINDING | {"then": "dead_letter(error.t.g)"}),
     "dead letters at once": (
         binding(DEAD_LETTERS, "kafka.*.consumer.dlq-name=u", "*.consumer.max-attempts=1"),
-        None, {"fail": "0.1%", "then": "dead_letter(u)"}),
+        {"fail": "0%", "then": "dead_letter(u)"}),
 }
 BINDINGS = {
-    f"binding with {name}": (text, {"consumers/g/on.failure": key}, set()) for name, (text, key, _) in HANDLERS.items()}
+    f"binding with {name}": (text, {"consumers/g/on.failure": key}, set()) for name, (text, key) in HANDLERS.items()}
 CASES = LOGS | TABLES | CODE | COMMANDS | VARIABLES | BINDINGS
-
-
-@pytest.mark.parametrize("name", HANDLERS)
-def test_a_comment_has_the_retries_of_a_binding(tmp_path, name):
-    text, _, expected = HANDLERS[name]
-    made = run_import(text).stdout
-    comments = " ".join(line[2:] for line in made.splitlines() if line.startswith("#"))
-    found = re.findall(r"on\.failure: (\{.*?\})", comments)
-    assert [yaml.safe_load(it) for it in found] == ([expected] if expected else [])
-    for value in found:
-        (tmp_path / "made.yaml").write_text(made.replace("    process:", f"    on.failure: {value}\n    process:"))
-        subprocess.run(["kafkasim", "run", tmp_path / "made.yaml", "--quiet", "--set", "duration=1s"], check=True)
 
 
 @pytest.mark.parametrize("name", CASES)

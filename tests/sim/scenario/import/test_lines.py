@@ -134,7 +134,7 @@ CASES = {
         {"cluster/config": {"min.insync.replicas": 2}, "consumers/g/topics": ["t"]}, set()),
     "configs through grep": (
         f"$ kafka-configs --describe --all --topic t | grep s\n{MIN_ISR}retention.ms=9 sensitive=false synonyms={{}}",
-        {"topics/t": {"config": {"min.insync.replicas": 2, "retention.ms": 9}}, "cluster": {"brokers": 3}}, set()),
+        {"topics/t": {"config": {"min.insync.replicas": 2, "retention.ms": 9}}, "cluster/config": None}, set()),
     "configs without a command": (MIN_ISR, {"topics/unnamed/config/min.insync.replicas": 2}, {1}),
     "properties": (
         f"{TOPIC}$ cat server.properties\nmin.insync.replicas=3\n$ cat producer.properties\nacks=0",
@@ -146,7 +146,7 @@ CASES = {
     "missing topics": (KCAT.replace("1 topics", "7 topics"), {"cluster/brokers": 2}, {5}),
     "end of an unknown block": (
         "retries = 5\nssl.provider = null\nINFO ProducerConfig values:\nclient.id = p\nacks = 0",
-        {"producers": {"p": {"topic": "events", "rate": "100/s", "config": {"acks": 0}}}}, {1, 2}),
+        {"producers": {"p": {"topic": "events", "rate": "20/s", "config": {"acks": 0}}}}, {1, 2}),
     "setting after the end of a block": (
         CONSUMER + "max.poll.records = 7\nINFO Kafka version: 3.6.1\nrequest.timeout.ms = 9", SEVEN_RECORDS, {5}),
     "missing second heading": (CONSUMER + "...\nlinger.ms = 4\nrequest.timeout.ms = 9000", {}, {4, 5}),

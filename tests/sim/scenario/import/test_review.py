@@ -22,6 +22,8 @@ spec: { quotas: { producerByteRate: 1048576 } }
 SPRING = "spring.kafka.consumer.group-id=billing\nspring.kafka.template.default-topic=orders"
 MEMBER = "INFO [Consumer clientId={}, groupId={}] Subscribed to topic(s): {}\n"
 OWN_TOPICS = MEMBER.format("a", "billing", "orders") + MEMBER.format("b", "billing", "refunds")
+CLUSTER = ("brokers", "controllers")
+EXAMPLE_GROUP = ("consumer", "topics", "process", "config")
 INPUTS = {
     "two replicas": TWO_REPLICAS,
     "zookeeper": "\n".join(path.read_text() for path in sorted(SAMPLES.glob("2.8-*"))),
@@ -62,27 +64,25 @@ def test_the_review_tests_each_row(tmp_path, name):
 @pytest.mark.parametrize(
     ("text", "keys"),
     [
-        (TWO_REPLICAS, {"topic", "rate", "consumer", "topics", "process"}),
-        (TWO_REPLICAS + "mailer parcels 0 1 1 0 c-a /192.0.2.1 c", {"topic", "rate", "process"}),
-        ("min.insync.replicas=2", {"brokers", "events", "topic", "rate", "consumer", "topics", "process"}),
-        (
-            "broker.id=2\noffsets.topic.replication.factor=1",
-            {"brokers", "events", "topic", "rate", "consumer", "topics", "process"},
-        ),
-        (INPUTS["compacted"], {"brokers", "topic", "rate", "key", "consumer", "topics", "process"}),
-        (SPRING, {"brokers", "orders", "rate", "billing", "topics", "process", "fail"}),
+        (TWO_REPLICAS, {"controllers", "topic", "rate", *EXAMPLE_GROUP}),
+        (TWO_REPLICAS + "mailer parcels 0 1 1 0 c-a /192.0.2.1 c", {"controllers", "topic", "rate", "process"}),
+        ("min.insync.replicas=2", {*CLUSTER, "events", "topic", "rate", *EXAMPLE_GROUP}),
+        ("broker.id=2\noffsets.topic.replication.factor=1", {*CLUSTER, "events", "topic", "rate", *EXAMPLE_GROUP}),
+        (INPUTS["compacted"], {*CLUSTER, "topic", "rate", "key", *EXAMPLE_GROUP}),
+        (SPRING, {*CLUSTER, "orders", "rate", "billing", "topics", "process", "fail"}),
         (
             SPRING + "\nspring.kafka.listener.concurrency=3",
-            {"brokers", "orders", "rate", "topics", "members", "process", "fail"},
+            {*CLUSTER, "orders", "rate", "topics", "members", "process", "fail"},
         ),
-        ("helm install a bitnami/kafka", {"kafka", "events", "topic", "rate", "consumer", "topics", "process"}),
         (
-            "helm install a bitnami/kafka --set image.tag=3.9.0",
-            {"events", "topic", "rate", "consumer", "topics", "process"},
+            "spring.kafka.streams.application-id=count",
+            {*CLUSTER, "events", "count-output", "topic", "rate", "count-streams", "from", "to", "process"},
         ),
+        ("helm install a bitnami/kafka", {"kafka", "events", "topic", "rate", *EXAMPLE_GROUP}),
+        ("helm install a bitnami/kafka --set image.tag=3.9.0", {"events", "topic", "rate", *EXAMPLE_GROUP}),
         (
             "Kafka version: 2.8.1\nINFO [Consumer clientId=a, groupId=g] Adding newly assigned partitions: orders-1",
-            {"kafka", "brokers", "zookeeper", "orders", "partitions", "topic", "rate", "g", "process"},
+            {"kafka", "brokers", "zookeeper", "orders", "partitions", "topic", "rate", "config", "g", "process"},
         ),
     ],
 )
@@ -94,8 +94,9 @@ def test_each_guess_has_a_mark(tmp_path, text, keys):
     ("text", "topics"),
     [
         (OWN_TOPICS, {"orders", "refunds"}),
-        (OWN_TOPICS + MEMBER.format("c", "mailer", "letters, refunds"), {"orders", "refunds"}),
-        (MEMBER.format("a", "billing", "orders, refunds") + MEMBER.format("b", "ops", "audit"), {"orders", "audit"}),
+        (OWN_TOPICS + MEMBER.format("c", "mailer", "letters, refunds"), {"orders", "refunds", "letters"}),
+        (MEMBER.format("a", "billing", "orders, refunds") + MEMBER.format("b", "ops", "audit"),
+         {"orders", "refunds", "audit"}),
     ],
 )
 def test_each_subscription_has_a_producer(tmp_path, text, topics):
@@ -106,4 +107,6 @@ def test_each_subscription_has_a_producer(tmp_path, text, topics):
 def test_a_spring_listener_skips_a_record_after_ten_attempts(tmp_path):
     handler = yaml.safe_load("\n".join(import_text(tmp_path, SPRING)))["consumers"]["billing"]["on.failure"]
     assert (handler["retries"], handler["backoff"], handler["then"]) == (9, "0s", "skip")
-    shell(tmp_path, "kafkasim run 'my cluster.yaml' --set 'expect=[given_up(billing) > 0]'")
+    shell(tmp_path, "kafkasim run 'my cluster.yaml' --set 'expect=[failures(billing) == 0]'")
+    shell(tmp_path, "kafkasim run 'my cluster.yaml' --set consumers.billing.on.failure.fail=5% "
+                    "--set 'expect=[given_up(billing) > 0]'")

@@ -85,11 +85,8 @@ def results(folder, *arguments):
 
 
 def troubled_clients(result):
-    """Batching and transactions delay records by up to a second, which is no problem of the import.
-
-    Neither are the records that a Spring listener skips, because their share is a guess.
-    """
-    counts = [it for it in result["problems"] if it["metric"] and it["is_sum"] and "given_up" not in it["metric"]]
+    """Batching and transactions delay records by up to a second, which is no problem of the import."""
+    counts = [it for it in result["problems"] if it["metric"] and it["is_sum"]]
     waits = [it for it in result["problems"] if it["metric"] and not it["is_sum"] and it["total"] > 2]
     idle = {name for name, records in result["records"].items() if records["acked"] == 0 and name != "total"}
     unstable = {name for name, group in result["groups"].items() if group["state"] != "Stable"}
