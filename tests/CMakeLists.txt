@@ -129,7 +129,8 @@ kafkasim_test(same_figures ${python} ${here}/commands/figures/check ${program} -
 kafkasim_test(same_numbers ${python} ${here}/scenarios/same_numbers.py ${program}
               ${PROJECT_SOURCE_DIR}/scenarios/groups/rolling-deploy.yaml)
 kafkasim_test(recount ${python} ${here}/commands/recount/check ${program} --seeds 1..3
-              ${here}/commands/recount/mixed-isolation-levels.yaml)
+              ${here}/commands/recount/mixed-isolation-levels.yaml ${here}/commands/recount/dead-letters.yaml
+              ${here}/commands/recount/compacted-while-held.yaml)
 kafkasim_test(reality ${python} ${here}/reality/compare.py --check leader-crash.acks-1.01 --program ${program})
 kafkasim_test(recorded_lessons ${python} ${here}/reality/lessons.py --check tests/reality/recorded/readme-example.yaml
   --program ${program})
@@ -178,6 +179,8 @@ kafkasim_test(start_up ${pytest} ${here}/sim/record/result/test_start_up.py)
 kafkasim_test(warnings ${pytest} ${here}/sim/record/result/test_warnings.py)
 kafkasim_test(measurements ${pytest} ${here}/scenarios/test_measurements.py)
 kafkasim_test(ledger ${pytest} ${here}/scenarios/test_ledger.py)
+kafkasim_test(record_identity ${pytest} ${here}/scenarios/test_record_identity.py)
+kafkasim_test(hidden_waits ${pytest} ${here}/scenarios/test_hidden_waits.py)
 kafkasim_test(timeline ${pytest} ${here}/scenarios/test_timeline.py)
 kafkasim_test(figures ${pytest} ${here}/sim/run/figures/test_figures.py)
 kafkasim_test(pasted ${pytest} ${here}/sim/scenario/import/test_pasted.py)

@@ -44,6 +44,7 @@ constexpr struct {
     {Figure::out_of_key_order, {FindingType::out_of_key_order}},
     {Figure::aborted_reads, {}},
     {Figure::aborted_fetches, {}},
+    {Figure::unfinished, {FindingType::unread, FindingType::lag}},
     {Figure::unread,
      {FindingType::unread, FindingType::lag, FindingType::share_lag, FindingType::messages_unread,
       FindingType::failover_lag}},
@@ -78,11 +79,13 @@ bool is_covered(const Result& result, const FigureValue& value) {
   if (value.role == ClientRole::real_group)
     return value.figure == Figure::refetched &&
            find_figures(result.outside->groups, value.client)->known("processed_again").has_value();
+  if (value.figure == Figure::unfinished)  // they are the beginning of a larger backlog
+    return value.amount <= (*find_figures(result.delivery, value.client))["unread"];
   if (value.figure != Figure::processed_again && value.figure != Figure::out_of_key_order) return false;
   if (value.role == ClientRole::queue_consumer)
     return value.amount == (*find_figures(result.receivers, value.client))["redelivered"];
   const DeliveryFigures& group = *find_figures(result.delivery, value.client);
-  return value.figure == Figure::processed_again ? group["redelivered"] > 0
+  return value.figure == Figure::processed_again ? group["redelivered"] > 0 && group.further_copies.empty()
                                                  : value.amount <= group["processed_out_of_order"];
 }
 

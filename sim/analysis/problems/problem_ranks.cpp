@@ -17,7 +17,7 @@ std::int64_t rank_of_wait(Figure figure, Duration wait) {
 ProblemClass class_of_figure(const FigureRow& row) {
   if (row.problem == Listing::expected) return ProblemClass::expected;
   if (row.figure == Figure::lost) return ProblemClass::lost;
-  if (row.figure == Figure::unread) return ProblemClass::unread;
+  if (row.figure == Figure::unread || row.figure == Figure::unfinished) return ProblemClass::unread;
   return row.harm == Harm::records_missing ? ProblemClass::missing : ProblemClass::wrong_data;
 }
 

@@ -17,9 +17,11 @@ namespace {
 
 constexpr std::int64_t kNotableWait = Duration{1s}.count();  // a shorter wait is only a measurement
 
+bool is_final_backlog(Figure figure) { return figure == Figure::unread || figure == Figure::unfinished; }
+
 bool claims_finding(const FigureRow& kind, const Finding& finding) {
   if (finding.kind != kind.why || !finding.only_for.empty()) return false;
-  if (kind.figure == Figure::unread && finding.scope != Finding::Scope::end_of_run &&
+  if (is_final_backlog(kind.figure) && finding.scope != Finding::Scope::end_of_run &&
       finding.scope != Finding::Scope::incident)
     return false;
   if (const MessageArgument* call = finding.symptom.find("call"); call != nullptr && kind.figure == Figure::blocked)
@@ -91,23 +93,29 @@ class ProblemList {
     const FigureValue& figure = measured.value;
     const FigureRow& kind = row_of(figure.figure);
     if (figure.amount == 0) return;
+    const DeliveryFigures* group = find_figures(result_.delivery, figure.client);
+    // The findings on a group's redeliveries stay with that figure, and two kinds of backlog share their findings.
+    const bool has_findings =
+        kind.figure != Figure::processed_again || group == nullptr || (*group)["redelivered"] == 0;
+    const bool shares_findings = kind.figure == Figure::unfinished && (*group)["unread"] > 0;
     std::vector<std::size_t> own;
     std::erase_if(unclaimed_[figure.client], [&](std::size_t index) {
       const Finding& finding = result_.findings[index];
-      if (!claims_finding(kind, finding)) return false;
+      if (!has_findings || !claims_finding(kind, finding)) return false;
       const bool is_longer = kind.is_time() && finding.amount > figure.amount + figure.amount / 100;
       // An instance that is slower than its producer's median is a problem of its own.
       if (is_longer && kind.figure == Figure::median_latency && finding.client != figure.client) return false;
       if (!is_longer) own.push_back(index);  // the figure of a wait leaves out the start-up
-      return true;
+      return !shares_findings;
     });
     if (kind.is_time() && !own.empty() && !is_start_up_effect(result_, result_.findings[own.front()]))
       std::erase_if(own, [&](std::size_t index) { return is_start_up_effect(result_, result_.findings[index]); });
-    if (kind.figure == Figure::unread)  // uncommitted offsets explain consumer lag, but no unread record
+    if (is_final_backlog(kind.figure))  // uncommitted offsets explain consumer lag, but no unread record
       std::erase_if(own, [&](std::size_t index) {
         const FindingStep* lead = result_.findings[index].explanation.find(FindingStep::Emphasis::lead);
         return lead != nullptr && lead->is(StepKind::uncommitted);
       });
+    if (kind.figure == Figure::unfinished) add_peak_of_backlog(figure.client, (*group)["waiting"], own);
     const bool counts_outputs = figure.role == ClientRole::pipeline && !kind.is_time();
     if (counts_outputs && shares_counts(result_, figure.client)) return;
     Problem problem{kind.figure, *kind.why, figure.client, figure.amount, !is_wait(*kind.why), own};
@@ -116,17 +124,36 @@ class ProblemList {
       return is_start_up_effect(result_, result_.findings[index]);
     });
     problem.statement = measured.statement();
+    if (problem.figure == Figure::unfinished) problem.statement.set({"partitions", group->unfinished_partitions});
     if (counts_outputs) name_sharing_pipelines(problem);
     if (problem.figure == Figure::pause || problem.figure == Figure::outage) problem.statement.set({"count", 1});
     if (problem.figure == Figure::pause) problem.statement.set({"partitions", Message{"problem.a-partition"}});
     (problem.is_sum ? add_record_parts : add_episodes)(result_, problem);
     problem.rank = ranks_.measured(problem);
+    // A wait that has a cause says more about the same backlog.
+    if (problem.figure == Figure::unfinished && (problem.parts.empty() || problem.parts.front().causes.empty()))
+      problem.rank = std::min(problem.rank, rank_in_class(ProblemClass::short_wait, 0));
     if (problem.figure == Figure::split_keys && own.empty()) refer_to_other_partitioner(problem);
     if (problem.figure == Figure::lost) add_receivers_of_lost_records(problem);
     // The time to the end of processing has no samples, so it replaces no other entry.
     if (kind.is_time() && kind.figure != Figure::max_time_to_processed)
       waits_[figure.client].push_back(problems_.size());
     problems_.push_back(std::move(problem));
+  }
+
+  // The findings on the end of the run explain the committed lag, which can lack the polled records. If they give no
+  // cause, a peak of the lag near the end of the traffic explains a backlog that has hardly fallen since.
+  void add_peak_of_backlog(const std::string& group, std::int64_t waiting, std::vector<std::size_t>& own) {
+    if (!own.empty() && !result_.findings[own.front()].causes.empty()) return;
+    std::vector<std::size_t>& unclaimed = unclaimed_[group];
+    const auto peak = std::find_if(unclaimed.begin(), unclaimed.end(), [&](std::size_t index) {
+      const Finding& finding = result_.findings[index];
+      const bool is_peak = finding.type() == FindingType::max_backlog || finding.type() == FindingType::max_lag;
+      return is_peak && finding.stamp.at >= kStart + result_.traffic / 10 * 9 && finding.part <= waiting + waiting / 10;
+    });
+    if (peak == unclaimed.end()) return;
+    own = {*peak};
+    unclaimed.erase(peak);
   }
 
   void name_sharing_pipelines(Problem& problem) const {

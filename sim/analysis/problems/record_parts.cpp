@@ -28,7 +28,8 @@ std::string_view history_of_remainder(const Result& result, const Problem& probl
   if (group == nullptr) return problem.figure == Figure::aborted_fetches ? "story.real.aborted-reads-why" : "";
   if (problem.figure == Figure::given_up && problem.total - group->abandoned == problem.unexplained)
     return "history.skipped-and-processed";
-  return problem.figure == Figure::processed_again && (*group)["redelivered"] == 0 ? "history.several-offsets" : "";
+  if (problem.figure != Figure::processed_again) return "";
+  return (*group)["redelivered"] == 0 ? "history.several-offsets" : "history.received-again";
 }
 
 // How many of the indeterminate records are in the log. Empty if the figures do not determine it.
@@ -111,12 +112,23 @@ void name_exceptions(const Result& result, Problem& problem) {
     problem.statement.set({"exceptions", std::vector<std::string>{exceptions.begin(), exceptions.end()}});
 }
 
-// The harm of a redelivery is that the application processes the record again. A duplicate in the log has that effect
-// too, so the findings on redeliveries explain the figure only in a run without one.
+// The writers of further outputs or dead letters have their own problems, which give the causes.
+void add_further_copies(const Result& result, Problem& problem, Span run) {
+  const DeliveryFigures* group = find_figures(result.delivery, problem.client);
+  if (problem.figure != Figure::processed_again || group == nullptr) return;
+  for (const auto& [writer, records] : group->further_copies) {
+    const Message sentence{writer.first == ClientRole::pipeline ? "history.several-outputs" : "history.several-copies",
+                           {{"client", client_message(writer.first, writer.second)}}};
+    add_record_part(problem, {std::min(records, problem.unexplained), {}, {{Cause::unknown, sentence, run}}, run});
+  }
+}
+
+// The harm of a redelivery is that the application processes the record again. A duplicate in the log and a further
+// output have that effect too, so the findings on redeliveries explain the figure only in a run without them.
 void state_repeated_processing(const Result& result, Problem& problem) {
   const DeliveryFigures* group = find_figures(result.delivery, problem.client);
   const std::int64_t again = group == nullptr ? 0 : (*group)["processed_again"];
-  if (again == 0 || again > problem.total || result.total["duplicated"] > 0) return;
+  if (again == 0 || again > problem.total || result.total["duplicated"] > 0 || !group->further_copies.empty()) return;
   problem.statement = problem.statement.with_template("problem.processed_again").set({"count", again});
   if (again < problem.total) problem.statement.set({"redeliveries", problem.total});
 }
@@ -157,6 +169,8 @@ void add_up_findings(const Result& result, Problem& problem) {
 
 void add_record_parts(const Result& result, Problem& problem) {
   problem.unexplained = problem.total;
+  const Span run{kStart, kStart + result.simulated};
+  add_further_copies(result, problem, run);
   for (const std::size_t index : problem.findings) {
     const Finding& finding = result.findings[index];
     // No part takes more than the figure has left.
@@ -165,7 +179,6 @@ void add_record_parts(const Result& result, Problem& problem) {
                               typed_causes(result, finding),
                               span_of(result, finding)});
   }
-  const Span run{kStart, kStart + result.simulated};
   if (const std::string_view id = history_of_remainder(result, problem); !id.empty())
     add_record_part(problem, {problem.unexplained, {}, {{Cause::unknown, Message{id}, run}}, run});
   fold_longer_parts(problem.parts);

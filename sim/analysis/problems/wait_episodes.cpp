@@ -303,7 +303,7 @@ bool is_told(const Result& result, const std::vector<Problem>& problems, const F
 void mark_consequences(const Result& result, std::vector<Problem>& problems) {
   for (Problem& wait : problems) {
     if (!is_wait(wait) || wait.parts.empty() || wait.figure == Figure::outage || wait.figure == Figure::pause ||
-        wait.figure == Figure::unread || wait.kind == SymptomKind::blocked)
+        wait.figure == Figure::unread || wait.figure == Figure::unfinished || wait.kind == SymptomKind::blocked)
       continue;
     for (const Problem& cause : problems)
       if (const bool is_stop = cause.figure == Figure::outage || cause.figure == Figure::pause;

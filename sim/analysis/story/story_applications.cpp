@@ -38,11 +38,8 @@ std::map<WorkAct, WorkTotal> work_totals(const GroupHistory& group) {
 // Every retried record passes through the first retry topic, so that topic has the most.
 std::int64_t records_in_retry_topics(const GroupHistory& group) {
   std::int64_t largest = 0;
-  for (const auto& [key, sources] : group.acted_on) {
-    std::int64_t records = 0;
-    for (const auto& [source, numbers] : sources) records += numbers.size();
-    if (key.first == WorkAct::sent_on) largest = std::max(largest, records);
-  }
+  for (const auto& [key, records] : group.acted_on)
+    if (key.first == WorkAct::sent_on) largest = std::max(largest, records.size());
   return largest;
 }
 

@@ -25,7 +25,7 @@ std::int64_t harmed_records(const Result& result, const FigureValue& value, cons
   // These records only wait, if the run ends before its work does, or if a script decides when the group polls.
   const DeliveryFigures* group = find_figures(result.delivery, value.client);
   const bool may_wait = result.cut_off || !result.pending.empty() || (group != nullptr && group->is_scripted);
-  if (may_wait && (row.figure == Figure::unread || row.figure == Figure::indeterminate)) return 0;
+  if (may_wait && (row.why == SymptomKind::lag || row.figure == Figure::indeterminate)) return 0;
   const std::int64_t rank = ranks.measured({row.figure, *row.why, value.client, value.amount});
   return rank >= rank_in_class(ProblemClass::expected, 0) ? value.amount : 0;
 }

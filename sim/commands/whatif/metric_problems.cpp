@@ -70,6 +70,8 @@ constexpr std::string_view kMetricsWithoutProblem =
     "produced_bytes recompressed cpu schema_version latest_schema restored_records restoring_tasks wiped_stores "
     "transaction_state transaction_epoch client_state held_by acquired deliveries start_offset messages mirrored "
     "committed_transactions aborted_transactions offset_commits "
+    // The sum of the waits of several clients. The findings of one client do not explain it.
+    "time_from_first_send median_time_from_first_send p99_time_from_first_send max_time_from_first_send "
     // The failures that the scenario itself gives to records, and the application's planned reaction to them.
     "failures retried sent_on dead_lettered error_headers unreadable_offset "
     // The state or the load of the cluster, which need not affect a client.

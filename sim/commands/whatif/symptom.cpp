@@ -447,7 +447,9 @@ std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const
                .client = value->client,
                .scope = nearest->scope};
   // A group counts the lost records that it has received, but their cause belongs to a producer.
-  if (!symptom) symptom = named_symptom(result, *row.why, 0, row.why == SymptomKind::lost ? "" : value->client);
+  // The producers of a group's dead letters have the group's name.
+  const bool is_of_any_producer = row.why == SymptomKind::lost && figure != Figure::missing_dead_letter_lost;
+  if (!symptom) symptom = named_symptom(result, *row.why, 0, is_of_any_producer ? "" : value->client);
   // So does that of a failed send or of a duplicate in the log.
   if (!symptom && (figure == Figure::missing_failed || figure == Figure::processed_twice))
     symptom = named_symptom(result, *row.why, 0, "");

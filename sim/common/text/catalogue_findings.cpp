@@ -291,6 +291,9 @@ std::span<const Template> finding_templates() {
        "the application skipped them after a failure, but processed them in another delivery", ""},
       {"history.several-offsets",
        "the group read the same records at several offsets, because they were written more than once", ""},
+      {"history.several-outputs", "{client} wrote more than one output for the same original record", "client"},
+      {"history.several-copies", "{client} forwarded the same record more than once after it had failed", "client"},
+      {"history.received-again", "the group received them again, as redeliveries or as duplicates in the log", ""},
 
       {"uncleaned.active-segment",
        "they or the records that replace them are in the active segment, which rolls when it is full or when a record "

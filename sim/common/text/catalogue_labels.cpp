@@ -138,7 +138,7 @@ constexpr Template kLabelTemplates[] = {
     {"label.transaction-markers", "transaction markers"},
     {"label.told-to-go-forward", "position moved forward"},
     {"label.told-to-read-again", "position moved back"},
-    {"label.failing-record", "a record keeps failing"},
+    {"label.failing-record", "retry of a failed record"},
     {"label.ended-by-a-record", "a record ends the consumer"},
     {"label.given-up-by-the-application", "skipped by the application"},
     {"label.group-is-full", "group is full"},

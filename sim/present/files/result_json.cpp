@@ -323,6 +323,8 @@ void write_latencies(JsonWriter& json, const Result& result) {
   json.key("end_to_end").named(result.end_to_end_latency, latency);
   json.key("first_delivery").named(result.first_delivery, latency);
   json.key("time_to_processed").named(result.time_to_processed, latency);
+  if (!result.time_from_first_send.empty())
+    json.key("time_from_first_send").named(result.time_from_first_send, latency);
   const auto slowest = [&](const StepLatencyFigures& of) {
     if (of.count == 0) return void(json.value(nullptr));
     json.record({{"record", of.slowest.record},

@@ -261,7 +261,7 @@ class FrameCapture {
                      .redelivered = history.redelivered,
                      .late = history.out_of_key_order.total()};
     if (!spec.share())
-      for (const Unworked& range : history.unworked()) group.never_processed += range.records;
+      for (const Unworked& range : view_.history().unworked(history)) group.never_processed += range.records;
     if (!spec.assign.empty()) group.kind = "manual";
     if (!spec.assign.empty() || owners.progress().kind() == GroupProgress::Kind::failed_over) return group;
     const PartitionRegistration* shard = view_.served_partition(view_.offsets_partition(id));

@@ -7,6 +7,6 @@ kafkasim_module(result
     finding_type.cpp result.cpp share_figures.cpp start_up.cpp symptom_kind.cpp
     lost_deliveries.cpp table/measurement_list.cpp table/measurements.cpp
     table/summary_rows.cpp
-    warnings/cut_off_times.cpp warnings/entry_report.cpp warnings/expectation_forms.cpp warnings/hidden_harm.cpp
-    warnings/missed_harm.cpp warnings/warnings.cpp
+    warnings/cut_off_times.cpp warnings/due_latency.cpp warnings/entry_report.cpp warnings/expectation_forms.cpp
+    warnings/hidden_harm.cpp warnings/missed_harm.cpp warnings/warnings.cpp
     measured_order.cpp steps/short_history.cpp)

@@ -21,6 +21,7 @@
 #include "sim/run/check/failover.hpp"
 #include "sim/run/check/outages.hpp"
 #include "sim/run/check/pauses.hpp"
+#include "sim/run/check/stuck_records.hpp"
 #include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/group_terms.hpp"
 #include "sim/run/metrics/metric_table.hpp"
@@ -186,7 +187,18 @@ class Filler {
     }
   }
 
-  static void add_ledger(const GroupLedger& ledger, DeliveryFigures& figures) {
+  void add_ledger(const GroupLedger& ledger, DeliveryFigures& figures) const {
+    for (const auto& [sender, records] : ledger.further_copies) {
+      const bool is_pipeline = view_.history().producer(sender)->forwards_for.empty();
+      const ClientRole role = is_pipeline ? ClientRole::pipeline : ClientRole::group;
+      figures.further_copies[{role, without_instance(view_.host(sender).name)}] += records;
+    }
+    std::int64_t unfinished = 0;
+    for (const auto& [tp, partition] : ledger.partitions) {
+      unfinished += partition.unfinished;
+      if (partition.unfinished > 0) figures.unfinished_partitions.push_back(view_.names().name(tp));
+    }
+    if (!figures.share) figures.set("unfinished", unfinished);
     figures.abandoned = ledger[Fate::given_up];
     figures.set("once", ledger[Fate::once]);
     figures.set("twice", ledger[Fate::twice]);
@@ -202,6 +214,7 @@ class Filler {
     figures.set("missing_dropped", ledger[Fate::dropped]);
     figures.set("missing_archived", ledger[Fate::archived]);
     figures.set("missing_forwarded", ledger[Fate::forwarded]);
+    figures.set("missing_dead_letter_lost", ledger[Fate::dead_letter_lost]);
     figures.set("missing_deduplicated", ledger[Fate::deduplicated]);
     figures.set("missing_given_up", ledger[Fate::given_up]);
     figures.set("missing_dead_lettered", ledger[Fate::dead_lettered]);
@@ -226,6 +239,7 @@ class Filler {
       for (const auto& [what, incident] : history->work)
         delivery.across_topics += what.first == WorkAct::after_other_topic ? incident.records : 0;
       delivery.is_scripted = spec.prototype.manual;
+      delivery.share = spec.share();
       add_ledger(verdict_.groups.at(spec.name).ledger, delivery);
       const std::int64_t omitted = omitted_records(view_, view_.group(spec.name));
       delivery.set("once", delivery["once"] + omitted);
@@ -237,6 +251,8 @@ class Filler {
       result_.end_to_end_latency.emplace_back(spec.name, latency_of(history->end_to_end));
       result_.first_delivery.emplace_back(spec.name, step_figures(history->first_delivery));
       result_.time_to_processed.emplace_back(spec.name, step_figures(history->time_to_processed));
+      if (history->along_chain)
+        result_.time_from_first_send.emplace_back(spec.name, latency_of(history->along_chain->histogram()));
       if (spec.assign.empty() && !spec.share()) result_.groups.emplace_back(spec.name, group(spec.name, *history));
     }
   }
@@ -476,6 +492,15 @@ bool has_broker_fault(const View& view) {
   return false;
 }
 
+// The meter of the recovery stops with the traffic, but the records of a stuck partition wait until the end.
+void add_age_of_stuck_records(const View& view, const Verdict& verdict, Result& result) {
+  for (ClientRecovery& client : result.recovery) {
+    if (client.role != ClientRole::group || find_figures(result.delivery, client.client)->is_scripted) continue;
+    if (const Instant due = stuck_since(view, verdict, client.client); due < view.now())
+      client.peak_age = std::max(client.peak_age, view.now() - due);
+  }
+}
+
 }  // namespace
 
 void RecordFigures::add(const RecordFigures& other) {
@@ -561,6 +586,7 @@ Result measure_run(const Simulation& simulation, const Verdict& verdict, LagMete
     result.start_ups.emplace_back(scenario.consumers[group].name, start_up_figures(simulation.world(), lag, group));
   }
   result.recovery = simulation.recovery();
+  add_age_of_stuck_records(simulation.view(), verdict, result);
   result.waits_for_recovery = simulation.view().scenario().recovery.wait.has_value();
   filler.mirror();
   filler.schemas();

@@ -126,6 +126,16 @@ struct DeliveryFigures : Figures<result_fields::kGroup> {
   Duration waited{};           // the longest that records of a partition lay there and none came
   std::int64_t across_topics = 0;  // of out_of_key_order: the later record was in another topic
   std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
+  std::vector<std::string> unfinished_partitions{};
+  /// The part of `processed_again` that are further outputs or dead letters for one record, by the pipeline or the
+  /// group that wrote them.
+  std::map<std::pair<ClientRole, std::string>, std::int64_t> further_copies{};
+
+  std::int64_t all_further_copies() const {
+    std::int64_t records = 0;
+    for (const auto& [writer, count] : further_copies) records += count;
+    return records;
+  }
 };
 
 /// Inputs of a pipeline with several outputs, or none, for the same reason.
@@ -180,8 +190,10 @@ struct StartUpFigures {
   Duration longest_wait{};                // that the start-up accounts for, as a latency or as a gap
   bool warm_start_helps = false;
   // After a separate start-up, and otherwise for the whole run:
-  LatencyFigures latency;  // of first deliveries; these three lack the mean and p999
-  LatencyFigures all_deliveries, time_to_processed;
+  LatencyFigures latency;  // of first deliveries; these latencies lack the mean and p999
+  LatencyFigures all_deliveries, time_to_processed, time_from_first_send;
+  /// The same four from the due times of the records, by GroupLatency.
+  std::vector<LatencyFigures> from_due;
   std::optional<std::int64_t> peak_committed_lag;
   std::int64_t peak_lag = 0, rebalances = 0;
   Duration pause{}, on_assigned{};  // the longest pause, and its part in the listener
@@ -320,6 +332,7 @@ struct Result {
   Named<LatencyFigures> produce_latency, end_to_end_latency;
   std::map<std::string, LatencyFigures> client_latency;  // produce_latency of all instances; not in the document
   Named<StepLatencyFigures> first_delivery, time_to_processed;
+  Named<LatencyFigures> time_from_first_send;  // only of the groups that have processed forwarded records
   Named<StartUpFigures> start_ups;            // of all groups
   std::shared_ptr<const Flows> flows;         // null unless something draws the run; not in the document
   Named<SplitFigures> latency_split;  // by producer

@@ -21,7 +21,6 @@ ShareGroupFigures share_figures(const View& view, const GroupSpec& group, Delive
     for (const TopicPartition tp : host->share_consumer()->assignment()) names.push_back(view.names().name(tp));
   }
   const GroupHistory& history = *view.history().group(group.name);
-  delivery.share = true;
   // Records without keys have no order to keep.
   const auto has_key = [](const auto& latest) { return !latest.first.second.empty(); };
   constexpr DeliveryFigures::Key kOrder{"processed_out_of_order"};

@@ -60,6 +60,11 @@ StartUpFigures start_up_figures(const World& world, LagMeter& lag, std::size_t g
   figures.latency = latencies_since(since.latencies, history.first_delivery.histogram());
   figures.all_deliveries = latencies_since(since.all_deliveries, history.end_to_end);
   figures.time_to_processed = latencies_since(since.time_to_processed, history.time_to_processed.histogram());
+  figures.time_from_first_send =
+      latencies_since(since.time_from_first_send, history.time_from_first_send().histogram());
+  for (std::size_t i = 0; i < kGroupLatencies; ++i)
+    figures.from_due.push_back(
+        latencies_since(since.from_due[i], history.latency_from_due(static_cast<GroupLatency>(i))));
   if (separate) add_distribution(since.time_to_processed, history.time_to_processed.histogram(), figures);
   const LagFigures& peaks = lag.finish(world, group);
   if (peaks.measured)

@@ -85,7 +85,8 @@ std::int64_t group_amount(const DeliveryFigures& figures, SymptomKind kind) {
       // If the application handles each record itself, the history knows which records it processed twice.
       const bool handles_each_record =
           figures["deduplicated"] + figures["retried"] + figures["dead_lettered"] + figures["sent_on"] > 0;
-      return handles_each_record && !figures.share ? figures["processed_again"] : figures["redelivered"];
+      return handles_each_record && !figures.share ? figures["processed_again"]
+                                                   : figures["redelivered"] + figures.all_further_copies();
     }
     case SymptomKind::outage:
       return figures.waited.count();

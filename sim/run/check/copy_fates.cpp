@@ -63,9 +63,12 @@ CopyFates::CopyFates(const View& view, const GroupSpec& spec, TopicPartition tp,
   reading_.reads_all = reading_.reads_all || (!reading_.has_started && progress.unread(tp) > 0);
   if (spec.share()) {
     share_ = view.share_history(spec.name)->find(tp);
-    if (share_ != nullptr) reading_.jumps = share_jumps(*share_);
+    if (share_ == nullptr) return;
+    reading_.jumps = share_jumps(*share_);
+    due_again_ = &share_->excluded;
     return;
   }
+  if (group.partitions.contains(tp)) due_again_ = &group.partitions.at(tp).due_again;
   reading_.position = std::max<std::int64_t>(0, progress.position(tp).value());
   resumes_at_ = reading_.position;
   if (const Offset committed = progress.committed(tp); committed.known())
@@ -76,10 +79,13 @@ CopyFates::CopyFates(const View& view, const GroupSpec& spec, TopicPartition tp,
 
 CopyFate CopyFates::of_delivered(std::int64_t from, std::int64_t to) const {
   UniformOffsets offsets{from, to};
-  const bool is_gone = offsets.below(log_.start) || offsets.in(log_.outline.compacted);
+  const bool is_compacted = offsets.in(log_.outline.compacted), is_deleted = offsets.below(log_.start);
   const bool is_passed = share_ != nullptr ? offsets.in(share_->completed) : offsets.below(resumes_at_);
   const bool is_archived = share_ != nullptr && offsets.in(share_->archived);
-  return {offsets.end, is_archived ? Fate::archived : is_gone || is_passed ? Fate::dropped : Fate::waiting};
+  // A record that the group has passed by its own commit or seek is dropped, whatever compaction does later.
+  const bool is_replaced = is_compacted && (!is_passed || (due_again_ != nullptr && offsets.in(*due_again_)));
+  if (is_archived || is_replaced) return {offsets.end, is_archived ? Fate::archived : Fate::compacted};
+  return {offsets.end, is_deleted || is_passed ? Fate::dropped : Fate::waiting};
 }
 
 CopyFate CopyFates::of_undelivered(const StoredCopy* copy, std::int64_t from, std::int64_t to) const {

@@ -38,6 +38,7 @@ class CopyFates {
   bool reads_committed_ = false, has_read_uncommitted_ = false;
   bool starts_at_earliest_ = false;
   IntervalSet aborted_in_any_epoch_;
+  const IntervalSet* due_again_ = nullptr;  // the group would have received these offsets again, had they a record
 };
 
 }  // namespace kafkasim::sim

@@ -14,6 +14,7 @@
 #include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
 #include "sim/run/check/copy_fates.hpp"
+#include "sim/run/check/dead_letters.hpp"
 #include "sim/run/check/dropped_records.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/check/sent_records.hpp"
@@ -22,6 +23,7 @@
 #include "sim/run/progress/held_records.hpp"
 #include "sim/run/progress/log_records.hpp"
 #include "sim/run/progress/progress.hpp"
+#include "sim/run/progress/unreported_repetitions.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -100,7 +102,8 @@ class LedgerMaker {
         group_{*history_.group(spec.name)},
         moved_{moved_client(view, spec.name)},
         sent_{sent},
-        without_chosen_aborts_{topics_without_chosen_aborts(view)} {
+        without_chosen_aborts_{topics_without_chosen_aborts(view)},
+        lost_dead_letters_{lost_dead_letters(view, group_, sent)} {
     for (const std::string& topic : spec.topics) topics_.insert(view.topic(topic));
     for (const TopicPartition tp : GroupProgress{view, spec.name}.partitions()) partitions_.insert(tp);
     for (const auto& [tp, standing] : group_.standing) partitions_.insert(tp);
@@ -115,6 +118,8 @@ class LedgerMaker {
     for (const auto& [tp, partition] : history_.partitions()) claim_forgotten(tp, partition);
     if (view_.mirror() != nullptr) claim_second_cluster();
     for (std::size_t fate = 0; fate < kFates; ++fate) {
+      if (static_cast<Fate>(fate) == Fate::dead_letter_lost)
+        settle_all(&ReceivedRecords::dead_lettered, Fate::dead_letter_lost);
       if (static_cast<Fate>(fate) == Fate::forwarded) settle_all(&ReceivedRecords::forwarded, Fate::forwarded);
       for (const FateClaim& claim : claims_[fate]) settle(claim);
     }
@@ -141,9 +146,7 @@ class LedgerMaker {
   }
 
  private:
-  IntervalSet& dropped(TopicPartition tp, RecordId id) {
-    return dropped_[id_scheme(id) == IdScheme::number ? TopicPartition{} : tp];
-  }
+  IntervalSet& dropped(TopicPartition tp, RecordId id) { return dropped_[id_partition(tp, id)]; }
   std::int64_t& count(Fate fate) { return ledger_.fates[static_cast<std::size_t>(fate)]; }
   bool reads(TopicPartition tp) const { return topics_.contains(tp.topic) || partitions_.contains(tp); }
   // What it sends are further copies of the group's records.
@@ -177,46 +180,85 @@ class LedgerMaker {
     if (fate == Fate::dropped && records > 0) ledger_.partitions[tp].never_processed += records;
   }
 
-  void settle_all(IntervalSet ReceivedRecords::* set, Fate fate) {
-    for (const auto& [from, to] : (group_.numbered.*set).intervals()) settle_ids({}, from, to, fate);
+  // Calls visit(partition, from, to) for the ids in one of the group's sets.
+  template <class Visit>
+  void each_range(IntervalSet ReceivedRecords::* set, Visit&& visit) const {
+    for (const auto& [from, to] : (group_.numbered.*set).intervals()) visit(TopicPartition{}, from, to);
     for (const auto& [tp, partition] : group_.partitions)
-      for (const auto& [from, to] : (partition.records.*set).intervals()) settle_ids(tp, from, to, fate);
+      for (const auto& [from, to] : (partition.records.*set).intervals()) visit(tp, from, to);
+  }
+
+  void settle_all(IntervalSet ReceivedRecords::* set, Fate fate) {
+    each_range(set, [&](TopicPartition tp, RecordId from, RecordId to) { settle_ids(tp, from, to, fate); });
   }
 
   void settle_finished() {
     std::vector<HeldRecords> held;
     for (const ConsumerDriver& member : view_.members(view_.group(spec_.name)))
       held.push_back(held_records(view_, member));
-    settle_all(&ReceivedRecords::repeated, Fate::twice);
-    settle_unreported(held);
-    settle_all(&ReceivedRecords::processed, Fate::once);
-    settle_all(&ReceivedRecords::processed_as_copy, Fate::once);
-    settle_all(&ReceivedRecords::dead_lettered, Fate::dead_lettered);
+    settle_processed(held);
+    each_range(&ReceivedRecords::dead_lettered, [&](TopicPartition tp, RecordId first, RecordId end) {
+      each_gap(lost_dead_letters_[tp], first, end,
+               [&](RecordId from, RecordId to) { settle_ids(tp, from, to, Fate::dead_lettered); });
+    });
     settle_all(&ReceivedRecords::given_up, Fate::given_up);
     settle_all(&ReceivedRecords::mistaken, Fate::deduplicated);
     settle_all(&ReceivedRecords::known, Fate::not_meant);  // a second output or dead letter of a processed record
     for (const HeldRecords& member : held) {
       for (const PolledRecords& range : member.polled)
         for (const RecordSpan& span : history_.identify(range))
-          settle_ids(range.partition, span.id, span.end_id(), Fate::waiting);
-      for (const UnprocessedRecord& record : member.queued) settle_waiting(record.origin.entry);
+          settle_held(range.partition, {range.partition, span.id}, span.count);
+      for (const UnprocessedRecord& record : member.queued) settle_held(record.partition, record.origin.entry, 1);
     }
+  }
+
+  // Of the forwarded records of one lineage, the one that was processed first stands for all.
+  void settle_processed(const std::vector<HeldRecords>& held) {
+    LineageSet repeated = group_.repeated_lineages;
+    each_range(&ReceivedRecords::further_copies,
+               [&](TopicPartition tp, RecordId from, RecordId to) { settle_further_copies(tp, from, to); });
+    settle_all(&ReceivedRecords::repeated, Fate::twice);
+    settle_unreported(held, repeated);
+    settle_all(&ReceivedRecords::processed, Fate::once);
+    settle_all(&ReceivedRecords::processed_as_copy, Fate::once);
+    count(Fate::once) -= repeated.size();
+    count(Fate::twice) += repeated.size();
+  }
+
+  void settle_further_copies(TopicPartition tp, RecordId from, RecordId to) {
+    ledger_.further_copies[id_producer(from)] += to - from;
+    settle_ids(tp, from, to, Fate::not_meant);
+  }
+
+  // A member has polled these records from `tp`.
+  void settle_held(TopicPartition tp, const LedgerEntry& first, std::int64_t records) {
+    const std::int64_t before = count(Fate::waiting);
+    settle_ids(first.partition, first.id, first.id + records, Fate::waiting);
+    if (count(Fate::waiting) > before) ledger_.partitions[tp].unfinished += count(Fate::waiting) - before;
   }
 
   void settle_waiting(const LedgerEntry& entry) { settle_ids(entry.partition, entry.id, entry.id + 1, Fate::waiting); }
 
   // The records that members have processed in their current poll.
-  void settle_unreported(const std::vector<HeldRecords>& held) {
+  void settle_unreported(const std::vector<HeldRecords>& held, LineageSet& repeated) {
+    UnreportedRepetitions forwarded{view_, group_};
     std::map<TopicPartition, IntervalSet> unreported;
     for (const HeldRecords& member : held)
       for (const PolledRecords& range : member.processed)
         for (const RecordSpan& span : history_.identify(range)) {
           const TopicPartition tp = range.partition;
           const auto repeat = [&](RecordId from, RecordId to) { settle_ids(tp, from, to, Fate::twice); };
-          IntervalSet& earlier = unreported[id_scheme(span.id) == IdScheme::number ? TopicPartition{} : tp];
-          each_common_range(group_.records_like(group_.partitions.at(tp), span.id).processed, span.id, span.end_id(),
-                            repeat);
-          each_common_range(earlier, span.id, span.end_id(), repeat);
+          IntervalSet& earlier = unreported[id_partition(tp, span.id)];
+          if (const auto repetitions = forwarded.add(tp, span)) {
+            for (const UnreportedRepetitions::Repetition& record : *repetitions) {
+              repeated.insert(record.lineage);
+              if (record.is_new_copy) settle_further_copies(tp, record.id, record.id + 1);
+            }
+          } else {
+            each_common_range(group_.records_like(group_.partitions.at(tp), span.id).processed, span.id, span.end_id(),
+                              repeat);
+            each_common_range(earlier, span.id, span.end_id(), repeat);
+          }
           earlier.insert(span.id, span.end_id());
         }
     for (const auto& [tp, ids] : unreported)
@@ -418,6 +460,8 @@ class LedgerMaker {
     if (found.is_below_start && found.is_deleted) ledger_.deleted_below_start += records;
     if (found.fate == Fate::dropped || found.fate == Fate::archived)
       ledger_.partitions[claim.partition].never_processed += records;
+    if (found.fate == Fate::waiting && claim.is_current && offset < claim.log->reading().position && !spec_.share())
+      ledger_.partitions[claim.partition].unfinished += std::min(records, claim.log->reading().position - offset);
     if (!found.is_skipped) return;
     PartitionLedger& partition = ledger_.partitions[claim.partition];
     if (claim.log == nullptr) return partition.skipped.add(moved_->resumed, records);
@@ -432,6 +476,7 @@ class LedgerMaker {
   const MovedClient* moved_;
   SentRecords& sent_;
   std::set<TopicId> without_chosen_aborts_;
+  std::map<TopicPartition, IntervalSet> lost_dead_letters_;
   std::set<TopicId> topics_;
   std::set<TopicPartition> partitions_;
   std::map<const FinalLog*, CopyFates> fates_;

@@ -9,6 +9,7 @@
 #include "core/base/ids.hpp"
 #include "sim/run/history/dated_count.hpp"
 #include "sim/run/history/interval_set.hpp"
+#include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
 
@@ -20,10 +21,11 @@ struct GroupSpec;
 enum class Fate : std::uint8_t {
   twice,  // or more often
   once,
-  dead_lettered,
+  dead_lettered,  // and the dead letter is not lost
   given_up,
   deduplicated,  // the application took it for the record that it had processed at that offset
   waiting,
+  dead_letter_lost,
   forwarded,  // sent to a retry topic, where no copy of it waits
   archived,
   dropped,  // delivered, and neither finished nor to be delivered again
@@ -48,6 +50,7 @@ struct PartitionLedger {
   DatedCount skipped;           // Fate::skipped, and the aborted records that a read_uncommitted member has passed
   IntervalSet skipped_offsets;  // of those in the current log of the first cluster, one for each record
   std::int64_t never_processed = 0;  // Fate::dropped and Fate::archived
+  std::int64_t unfinished = 0;       // Fate::waiting, and held by a member or below the group's position
 };
 
 struct GroupLedger {
@@ -56,6 +59,8 @@ struct GroupLedger {
   // The unreceived records below the group's start that its isolation level does not hide, and the deleted part of
   // them. Unlike Fate::before_start, they include preloaded records.
   std::int64_t below_start = 0, deleted_below_start = 0;
+  // The forwarded records that the group has processed after another one of their lineage, by their sender.
+  IdMap<HostIndex, std::int64_t> further_copies;
 
   std::int64_t operator[](Fate fate) const { return fates[static_cast<std::size_t>(fate)]; }
   std::int64_t missing() const;

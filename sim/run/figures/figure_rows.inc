@@ -144,6 +144,9 @@ KAFKASIM_FIGURE(missing_archived, durability, count, kGroups, "missing: archived
 KAFKASIM_FIGURE(missing_forwarded, durability, count, kGroups, "missing: lost in a retry topic",
   "The missing records that went to a retry topic, where no copy waits.",
   .presence = detail, .why = Kind::skipped, .word = "lost in a retry topic")
+KAFKASIM_FIGURE(missing_dead_letter_lost, durability, count, kGroups, "missing: lost in a dead letter topic",
+  "The missing records whose dead letters were acknowledged, and were lost before any group had processed them.",
+  .presence = detail, .why = Kind::lost, .word = "lost as dead letters")
 KAFKASIM_FIGURE(missing_deduplicated, durability, count, kGroups, "missing: taken for a duplicate",
   "The missing records that the application skipped because it had processed another record at that offset.",
   .presence = detail, .why = Kind::skipped, .word = "taken for duplicates")
@@ -151,7 +154,7 @@ KAFKASIM_FIGURE(missing_given_up, durability, count, kGroups, "missing: skipped 
   "The missing records that the application skipped after a failure.",
   .presence = detail, .why = Kind::skipped, .word = "given up")
 KAFKASIM_FIGURE(missing_dead_lettered, durability, count, kGroups, "missing: dead-lettered",
-  "The missing records that the application sent to a dead letter topic.",
+  "The missing records that the application sent to a dead letter topic, and whose dead letters are not lost.",
   .presence = detail, .why = Kind::skipped)
 KAFKASIM_FIGURE(undercounted, durability, problem, kPipeline, "store counts too low by",
   "The sum by which the counts in a pipeline's state store are too low.",
@@ -226,7 +229,8 @@ KAFKASIM_FIGURE(twice, order, problem, kPipeline, "inputs with duplicate output"
   .presence = fixed, .source = {"effects", "twice"}, .harm = wrong_data, .why = Kind::duplicated, .related = "effects",
   .word = "with duplicate output")
 KAFKASIM_FIGURE(processed_twice, order, count, kGroups, "processed more than once",
-  "The records that the group processed more than once, as a redelivery or as a duplicate in the log.",
+  "The records that the group processed more than once: as a redelivery, as a duplicate in the log, or as a further "
+  "output of a pipeline.",
   .presence = detail, .name = "twice", .why = Kind::duplicated)
 KAFKASIM_FIGURE(overcounted, order, problem, kPipeline, "store counts too high by",
   "The sum by which the counts in a pipeline's state store are too high.",
@@ -339,6 +343,10 @@ KAFKASIM_FIGURE(committed_lag_at_end, lag, count, kRealGroup, "committed lag at 
 KAFKASIM_FIGURE(unread, lag, count, kReaders | kApplication, "unread at the end",
   "The records after the group's position when the run ended.",
   .source = {"unread"}, .harm = records_missing, .why = Kind::lag)
+KAFKASIM_FIGURE(unfinished, lag, count, kGroup, "polled, but unprocessed at the end",
+  "The records that poll() had returned and that still waited to be processed when the run ended, such as those of a "
+  "stuck partition.",
+  .presence = if_notable, .harm = wait, .why = Kind::lag)
 KAFKASIM_FIGURE(waiting, lag, count, kPipeline, "inputs not yet processed",
   "The input records that a pipeline had not reached when the run ended.",
   .why = Kind::lag)
@@ -436,6 +444,18 @@ KAFKASIM_FIGURE(p99_time_to_processed, latency, time, kGroups, "send to processe
 KAFKASIM_FIGURE(max_time_to_processed, latency, time, kGroups, "send to processed, max",
   "The maximum of the time from send() until the group first finishes the record, after the start-up.",
   .presence = if_notable, .harm = wait, .why = Kind::latency, .related = "time_to_processed")
+KAFKASIM_FIGURE(median_time_from_first_send, latency, time, kGroups, "first send to processed, median",
+  "The median of the time from the first send() of a chain of pipelines until the group first finishes the record, "
+  "after the group's start-up.",
+  .presence = if_notable, .is_estimated = true)
+KAFKASIM_FIGURE(p99_time_from_first_send, latency, time, kGroups, "first send to processed, p99",
+  "The 99th percentile of the time from the first send() of a chain of pipelines until the group first finishes the "
+  "record, after the group's start-up.",
+  .presence = detail, .is_estimated = true)
+KAFKASIM_FIGURE(max_time_from_first_send, latency, time, kGroups, "first send to processed, max",
+  "The maximum of the time from the first send() of a chain of pipelines until the group first finishes the record, "
+  "after the group's start-up.",
+  .presence = if_notable, .related = "time_from_first_send")
 KAFKASIM_FIGURE(median_all_deliveries, latency, time, kGroups, "send to any delivery, median",
   "The median of the end-to-end latency after the start-up, with redeliveries and duplicates.",
   .presence = detail, .why = Kind::latency, .is_estimated = true)

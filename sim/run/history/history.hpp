@@ -3,7 +3,6 @@
 #pragma once
 
 #include <algorithm>
-#include <array>
 #include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <functional>
@@ -30,6 +29,7 @@
 #include "sim/run/history/deliveries/application_deliveries.hpp"
 #include "sim/run/history/deliveries/delivered_partition.hpp"
 #include "sim/run/history/deliveries/key_order.hpp"
+#include "sim/run/history/deliveries/lineage_set.hpp"
 #include "sim/run/history/deliveries/record_latency.hpp"
 #include "sim/run/history/gap_meter.hpp"
 #include "sim/run/history/histogram.hpp"
@@ -205,6 +205,8 @@ struct WorkedRecord {
 using KeyLookup = std::function<std::optional<std::string>(const RecordOrigin&)>;
 /// Returns the log of the records, or null if no broker has it.
 using LogLookup = std::function<const core::Log*()>;
+/// Returns the lineage of a member's record with this index, or nullopt if it forwards no other record.
+using LineageLookup = std::function<std::optional<RecordLineage>(HostIndex sender, std::int64_t number)>;
 
 struct PartitionHistory;
 
@@ -217,7 +219,10 @@ struct GroupHistory {
   PartitionMap<DeliveredPartition> partitions;
   std::vector<Delivery> deliveries;  // kept if somebody asks for values or first offsets
   LatencyHistogram end_to_end;       // of each delivery
+  std::optional<LatencyHistogram> end_to_end_from_due;  // it begins as a copy of that when a send is first late
   RecordLatency first_delivery, time_to_processed;
+  // It begins as a copy of `time_to_processed` when the group first processes a forwarded record.
+  std::optional<RecordLatency> along_chain;
   ReceivedRecords numbered;  // the records with IdScheme::number, in all partitions
   KeyOrder key_order;
   std::vector<ApplicationDeliveries> applications;  // as in GroupSpec; empty unless several share the group
@@ -255,9 +260,10 @@ struct GroupHistory {
   bool failed_over = false;                      // it reads from the second cluster
   Instant last_delivery = kStart;
   std::map<std::pair<WorkAct, TopicPartition>, WorkIncident> work;
-  std::map<RecordSource, IntervalSet> done;  // of applications that look at each record: worked through at least once
+  LineageSet done;  // the processed records that were forwarded, or that an application looked at by itself
+  LineageSet repeated_lineages;  // the forwarded records that were processed more than once
   // The records that each act has concerned, by the topic to which they were sent, if any.
-  std::map<std::pair<WorkAct, TopicId>, std::map<RecordSource, IntervalSet>> acted_on;
+  std::map<std::pair<WorkAct, TopicId>, LineageSet> acted_on;
   IdMap<TopicPartition, std::vector<PositionJump>> jumps;  // in order of time
   // The place of the last processed record of each key.
   std::map<std::pair<TopicPartition, std::string>, std::pair<LeaderEpoch, Offset>> latest_done;
@@ -267,6 +273,12 @@ struct GroupHistory {
   bool has_read_uncommitted = false;            // some member has or had that isolation level
   IdMap<TopicPartition, IntervalSet> filtered;  // the offsets that read_committed members have passed
   std::map<std::pair<TopicId, TopicPartition>, PipelineInputs> inputs;  // by output topic and input partition
+  /// The time from the first send() of a record's lineage until the group first processes the record.
+  const RecordLatency& time_from_first_send() const { return along_chain ? *along_chain : time_to_processed; }
+  /// `kind` is not GroupLatency::end_to_end, which has only a histogram.
+  const RecordLatency& latency(GroupLatency kind) const;
+  /// The latencies, counted from the times at which the records were due.
+  const LatencyHistogram& latency_from_due(GroupLatency kind) const;
   /// The sets to which this id of a record of `partition` belongs.
   const ReceivedRecords& records_like(const DeliveredPartition& partition, RecordId id) const {
     return id_scheme(id) == IdScheme::number ? numbered : partition.records;
@@ -289,7 +301,6 @@ struct GroupHistory {
   IntervalSet received(TopicPartition tp, const RecordSpan& span) const;
   /// The offsets of an entry of `dropped` whose records no member has finished.
   IntervalSet unfinished(const DeliveredPartition& partition, std::int64_t first) const;
-  std::vector<Unworked> unworked() const;
   /// Distinct records that poll() returned and whose transaction was aborted.
   std::int64_t aborted_reads() const;
   /// Its state in the current log, with `standing` as the position.
@@ -303,7 +314,8 @@ struct GroupHistory {
          last_delivery, work, done, acted_on, inputs, jumps, latest_done, bytes_between_racks, epoch, size,
          consumer_protocol, assigning, first_delivery, time_to_processed, numbered, key_order, out_of_key_order,
          has_keys, replaced_from, applications, read_committed_members, has_read_uncommitted, filtered, began_after,
-         in_deleted_topics, unreceived, own_copies, deduplicates_by_id)
+         in_deleted_topics, unreceived, own_copies, deduplicates_by_id, end_to_end_from_due, along_chain,
+         repeated_lineages)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -455,12 +467,10 @@ class History {
   /// Empty unless the scenario uses compression.
   const IdMap<HostIndex, CompressionWork>& compression() const { return compression_; }
   CompressionWork& compression_of(HostIndex host) { return compression_[host]; }
-  /// For the estimate of `--focus`. Those of a group are in the order of ClientLoad::Latency.
-  LatencyHistogram& produce_latency(HostIndex producer) { return producers_.at(producer).latency; }
-  std::array<LatencyHistogram*, 3> group_latencies(GroupId id) {
-    GroupHistory& group = groups_.nth(group_places_[static_cast<std::size_t>(id.value())])->second;
-    return {&group.end_to_end, &group.first_delivery.histogram(), &group.time_to_processed.histogram()};
-  }
+  /// Adds the latencies of `count` records that `--focus` has left out. A group has one sample for each GroupLatency up
+  /// to `time_to_processed`.
+  void add_omitted(HostIndex producer, const LatencyHistogram& sample, std::int64_t count);
+  void add_omitted(GroupId id, const std::vector<LatencyHistogram>& samples, std::int64_t count);
   /// This batch is in a log of a deleted topic. Its records count as removed, and not as lost.
   void batch_deleted(TopicPartition tp, const Batch& batch);
   /// Whether poll() returned these records from a topic that has been deleted.
@@ -479,7 +489,8 @@ class History {
   /// The member has finished the first of these records at `first_done`, and the others `spacing` apart. `first`
   /// may be null, and gets those that count for `time_to_processed`.
   void processed(HostIndex member, const PolledRecords& range, Instant first_done, Duration spacing,
-                 const KeyLookup& key_of, const LogLookup& log_of, std::vector<TimedRecords>* first = nullptr);
+                 const KeyLookup& key_of, const LogLookup& log_of, const LineageLookup& lineage_of,
+                 std::vector<TimedRecords>* first = nullptr);
   /// The same of one that the application looked at by itself.
   void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event,
                       std::vector<TimedRecords>* first = nullptr);
@@ -561,6 +572,14 @@ class History {
   bool may_have_duplicates(TopicPartition tp) const;
   /// Whether the member's own group has sent these records to a retry or dead letter topic.
   bool is_own_copy(HostIndex member, const PolledRecords& range) const;
+  /// Whether the span has records of another group's member, such as the outputs of a pipeline or dead letters.
+  bool is_from_other_member(const GroupHistory& group, const RecordSpan& span) const {
+    if (span.runs == nullptr) return false;
+    const ProducerHistory& producer = producers_.at(span.producer);
+    return producer.runs_in_member && producer.forwards_for != group.name;
+  }
+  /// The committed records that processes of the group held when they ended, and that no member has finished.
+  std::vector<Unworked> unworked(const GroupHistory& group) const;
   /// The offsets of `range` that are redeliveries if poll() returns it to the group now.
   IntervalSet redeliveries(const GroupHistory& group, const PolledRecords& range) const;
   std::optional<HostIndex> producer_of(PayloadId id) const {
@@ -603,6 +622,8 @@ class History {
   void record_copy(HostIndex broker, const LogAppended& note);
   /// Whether the checks can do without this batch, as far as its copies are concerned.
   bool can_forget(const ProducerHistory& producer, PayloadId id, const Payload& payload) const;
+  /// Whether some group has received a record of this batch, and has not finished it.
+  bool is_unfinished(HostIndex producer, const Payload& payload) const;
   /// Keeps what the checks need of a batch for which can_forget() holds, and erases it.
   void forget(ProducerHistory& producer, PayloadId id, const Payload& payload);
   /// The offsets from `from` on will get other records.
@@ -618,6 +639,9 @@ class History {
   void on(HostIndex who, const Decided& note, Instant now);
   // history_deliveries.cpp
   void deliver(GroupHistory& group, HostIndex member, const PolledRecords& range, Instant now);
+  /// Counts the first processing of these records. `lineage` is null, or belongs to the only record.
+  void add_processing_time(GroupHistory& group, const TimedRecords& records, const RecordLineage* lineage,
+                           std::vector<TimedRecords>* first) const;
   bool follows_earlier_records(const ReceivedRecords& records, RecordId id, HostIndex producer) const;
   void check_key_order(GroupHistory& group, HostIndex member, const RecordOrigin& record, const std::string& key,
                        Instant done) const;

@@ -63,9 +63,29 @@ bool History::can_forget(const ProducerHistory& producer, PayloadId id, const Pa
       if (producer.repeated_indices.count(run.first, run.first + run.count) > 0) return false;
   if (groups_.empty()) return true;
   const PartitionHistory& stored = partition(payload.partition);
+  // The ledger needs the offset of an unfinished record to tell whether compaction has replaced it.
+  if (!stored.compacted.empty() &&
+      stored.compacted.count(payload.copy.offset, payload.copy.offset + payload.records) > 0 &&
+      is_unfinished(*producer_of(id), payload))
+    return false;
   const IntervalSet& reused = stored.reused.offsets;
   return payload.copy.number > stored.appends_to_deleted && !producer.further_copies.contains(id) &&
          (reused.empty() || reused.count(payload.copy.offset, payload.copy.offset + payload.records) == 0);
+}
+
+bool History::is_unfinished(HostIndex producer, const Payload& payload) const {
+  bool found = false;
+  for (const RecordSpan& span : identify(producer, payload, 0))
+    for (const auto& [name, group] : groups_) {
+      const auto partition = group.partitions.find(payload.partition);
+      if (partition == group.partitions.end()) continue;
+      const ReceivedRecords& records = group.records_like(partition->second, span.id);
+      each_common_range(records.delivered, span.id, span.end_id(), [&](RecordId begin, RecordId end) {
+        each_gap(records.processed, begin, end,
+                 [&](RecordId from, RecordId to) { found = found || records.dismissed.count(from, to) < to - from; });
+      });
+    }
+  return found;
 }
 
 void History::forget(ProducerHistory& producer, PayloadId id, const Payload& payload) {
@@ -74,10 +94,13 @@ void History::forget(ProducerHistory& producer, PayloadId id, const Payload& pay
   if (!groups_.empty()) {
     PartitionHistory& partition = partitions_[payload.partition];
     partition.forgotten.insert(payload.copy.offset, payload.copy.offset + payload.records);
-    if (!producer.forwards_for.empty())
+    if (!producer.forwards_for.empty()) {
       groups_.at(producer.forwards_for)
           .own_copies[payload.partition]
           .insert(payload.copy.offset, payload.copy.offset + payload.records);
+      for (const RecordRun& run : payload.runs)
+        producer.forgotten_copies[payload.partition.topic].insert(run.first, run.first + run.count);
+    }
   }
   producer.payloads.erase(id);
 }

@@ -204,6 +204,9 @@ void History::on(HostIndex who, const PositionSet& note, Instant now) {
   if (note.position.value() > before) group->jumps[note.partition].push_back({before, note.position.value(), now});
   if (has_transactions_) note_filtered(*group, who, note.partition, standing.known ? before : 0, note.position.value());
   standing = {note.position.value(), true};
+  if (const auto at = group->partitions.find(note.partition);
+      at != group->partitions.end() && standing.next < at->second.handed_out.end_value())
+    at->second.due_again.insert(standing.next, at->second.handed_out.end_value());
   if (note.position.value() >= partition.log_end) record_takeover_poll(*group, who, note.partition, true, now);
   renew(group->gap, renew_partition(*group, note.partition, partition.log_end, now), now);
 }

@@ -187,7 +187,7 @@ void History::on(HostIndex who, const BatchAcked& note, Instant now) {
   at.last_acked = now;
   at.counts.acked += payload.records;
   at.by_partition[payload.partition].acked += payload.records;
-  if (!at.latency_from_due && at.late.longest() >= LateSends::kPrecision) at.latency_from_due = at.latency;
+  if (!at.latency_from_due && at.late.has_late_records()) at.latency_from_due = at.latency;
   for (const RecordRun& run : payload.runs) {
     at.latency.add_run(now - run.handed_over, run.spacing, run.count);
     if (at.latency_from_due) at.late.add_waits(run, now, *at.latency_from_due);

@@ -37,7 +37,20 @@ struct LedgerEntry {
   FIELDS(partition, id)
 };
 
-/// The identity of a record for applications. It stays the same if the record is stored twice or forwarded.
+/// The first record of a chain of pipelines and dead letter topics, and the route from there. A group takes records
+/// with the same lineage for one record. The outputs of two pipelines for one input have different routes.
+struct RecordLineage {
+  RecordSource source;
+  std::int64_t number = 0;  // the index of the first record at its source
+  Duration sent{};          // its send(), from time 0
+  std::uint64_t route = 0;  // a hash of the groups that have forwarded it and of their topics; 0 for the first record
+  bool is_forwarded() const { return route != 0; }
+  friend bool operator==(const RecordLineage&, const RecordLineage&) = default;
+  FIELDS(source, number, sent, route)
+};
+
+/// The identity of a record for applications. It stays the same if the record is stored twice, or is sent to a retry or
+/// dead letter topic. The output of a pipeline is a new record, and only its lineage refers to the input.
 struct RecordOrigin {
   RecordSource source;
   std::int64_t number = 0;   // the index of the record at its source
@@ -47,8 +60,9 @@ struct RecordOrigin {
   LeaderEpoch epoch{};        // after a truncation, another record can have the same offset, but not the same epoch
   Duration sent{};            // its send(), from time 0; it is no Instant, because a skipped idle period can move those
   LedgerEntry entry{};
+  RecordLineage lineage{};
   friend bool operator==(const RecordOrigin&, const RecordOrigin&) = default;
-  FIELDS(source, number, partition, offset, failures, epoch, sent, entry)
+  FIELDS(source, number, partition, offset, failures, epoch, sent, entry, lineage)
 };
 
 /// A record that poll() has returned and that the application has not finished processing.

@@ -152,6 +152,7 @@ struct ProducerHistory {
   // Only with `may_resend`: the indices of the records in batches and in `unsent`, and those that were there twice.
   IntervalSet indices, repeated_indices;
   std::string forwards_for;  // the group whose failed records it sends to retry and dead letter topics
+  IdMap<TopicId, IntervalSet> forgotten_copies;  // the indices of such records in forgotten batches
   bool runs_in_member = false;  // it sends what a consumer or a pipeline has received
   IdMap<PayloadId, PolledBatch> polled;
   std::vector<UnsentRecords> unsent;
@@ -169,7 +170,7 @@ struct ProducerHistory {
          gap, gap_by_partition, payloads, open_batches, removed, compacted, split_records, unsent, not_taken,
          first_sent, last_acked, epoch, splits, split_after_retry, outside, may_resend, keeps_keys_together, polled,
          resent_while_pending, pending_resends, split_position, further_copies, append_order, indices, repeated_indices,
-         forwards_for, runs_in_member, late, latency_from_due)
+         forwards_for, forgotten_copies, runs_in_member, late, latency_from_due)
 };
 
 }  // namespace kafkasim::sim

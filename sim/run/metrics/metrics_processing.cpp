@@ -6,6 +6,7 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/metrics/statistic.hpp"
+#include "sim/run/progress/unreported_repetitions.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
 
@@ -32,7 +33,8 @@ Value processing_count(const Asked& asked) {
 Value reprocessed(const Asked& asked) {
   const GroupHistory& group = worker_group(asked);
   Value total = processing_count<WorkAct::again>(asked);
-  IdMap<TopicPartition, IntervalSet> current;  // the ids of IdScheme::number have no partition
+  IdMap<TopicPartition, IntervalSet> current;  // by id_partition()
+  UnreportedRepetitions forwarded{asked.view, group};
   for (const auto& [member, history] : group.members) {
     const ConsumerDriver* driver = asked.view.consumer_driver(member);
     if (driver == nullptr) continue;
@@ -46,8 +48,12 @@ Value reprocessed(const Asked& asked) {
       const auto passed = static_cast<std::int32_t>(first - range->first.value());
       for (const RecordSpan& span :
            asked.view.history().identify(*range->batch, range->skip + passed, static_cast<std::int32_t>(end - first))) {
+        if (const auto repetitions = forwarded.add(range->partition, span)) {
+          total.number += std::ssize(*repetitions);
+          continue;
+        }
         const IntervalSet& processed = group.records_like(group.partitions.at(range->partition), span.id).processed;
-        IntervalSet& ids = current[id_scheme(span.id) == IdScheme::number ? TopicPartition{} : range->partition];
+        IntervalSet& ids = current[id_partition(range->partition, span.id)];
         total.number += processed.count(span.id, span.end_id());
         each_gap(processed, span.id, span.end_id(),
                  [&](RecordId from, RecordId to) { total.number += ids.insert(from, to); });
@@ -63,14 +69,14 @@ void out_of_key_order_dates(const Asked& asked, std::map<Instant, std::int64_t>&
   for (const auto& [at, records] : worker_group(asked).out_of_key_order.dates()) out[at] += records;
 }
 
-template <RecordLatency GroupHistory::*step>
+template <GroupLatency step>
 Value step_latency(const Asked& asked) {
-  return histogram_statistic((worker_group(asked).*step).histogram(), asked.subject.word);
+  return histogram_statistic(worker_group(asked).latency(step).histogram(), asked.subject.word);
 }
 
-template <RecordLatency GroupHistory::*step>
+template <GroupLatency step>
 Value step_latency_within(const Asked& asked, Instant from, Instant to) {
-  return histogram_statistic((worker_group(asked).*step).within(from, to), asked.subject.word);
+  return histogram_statistic(worker_group(asked).latency(step).within(from, to), asked.subject.word);
 }
 
 // The ledger exists only at the end. Until then, the records of ended processes count.
@@ -81,7 +87,7 @@ Value never_processed(const Asked& asked) {
       if (is_about(asked, tp)) total += part.never_processed;
     return Value::integer(total);
   }
-  for (const Unworked& dropped : worker_group(asked).unworked())
+  for (const Unworked& dropped : asked.view.history().unworked(worker_group(asked)))
     if (is_about(asked, dropped.partition)) total += dropped.records;
   return Value::integer(total);
 }
@@ -134,7 +140,7 @@ constexpr Name kProcessingMetrics[] = {
      processing_count<WorkAct::given_up, &WorkIncident::distinct>},
     {"processed_again", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of times that the group processed a record that it had already processed. A duplicate in the log "
-     "counts too.",
+     "counts too, and so does a further output of a pipeline or a further dead letter for the same record.",
      reprocessed},
     {"processed_out_of_order", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that were first processed after a higher offset with the same key and partition; records "
@@ -148,13 +154,18 @@ constexpr Name kProcessingMetrics[] = {
     {"first_delivery", "G, statistic", Measure::statistic, Dimension::duration, kWork,
      "The time from send() until poll() first returns the record to the group. Redeliveries, duplicates in the log and "
      "preloaded records do not count.",
-     step_latency<&GroupHistory::first_delivery>, nullptr, Past::polls,
-     step_latency_within<&GroupHistory::first_delivery>},
+     step_latency<GroupLatency::first_delivery>, nullptr, Past::polls,
+     step_latency_within<GroupLatency::first_delivery>},
     {"time_to_processed", "G, statistic", Measure::statistic, Dimension::duration, kWork,
      "The time from send() until the group first finishes processing the record, including the time in retry topics. "
      "Preloaded records do not count. In the timeline, it can lack the records of each member's current poll().",
-     step_latency<&GroupHistory::time_to_processed>, nullptr, Past::polls,
-     step_latency_within<&GroupHistory::time_to_processed>},
+     step_latency<GroupLatency::time_to_processed>, nullptr, Past::polls,
+     step_latency_within<GroupLatency::time_to_processed>},
+    {"time_from_first_send", "G, statistic", Measure::statistic, Dimension::duration, kWork,
+     "As `time_to_processed`, but the output of a pipeline and a dead letter count from the first send() of their "
+     "chain. The outputs of preloaded records do not count.",
+     step_latency<GroupLatency::time_from_first_send>, nullptr, Past::polls,
+     step_latency_within<GroupLatency::time_from_first_send>},
     {"deduplicated", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that the application recognized as already processed and skipped (see `deduplicate`). "
      "Each offset counts once, however often it is redelivered.",

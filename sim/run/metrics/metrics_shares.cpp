@@ -203,6 +203,7 @@ bool applies_to_share_groups(const Name& row) {
                                                  "failures",
                                                  "first_delivery",
                                                  "time_to_processed",
+                                                 "time_from_first_send",
                                                  "out_of_key_order",
                                                  "first_offset",
                                                  "gap",

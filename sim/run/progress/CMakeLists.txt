@@ -2,4 +2,4 @@
 kafkasim_module(progress
   DEPENDS workload
   HOT lag_sum.cpp latency_window.cpp log_records.cpp progress.cpp start_up_meter.cpp waiting_records.cpp
-  SOURCES group_view.cpp held_records.cpp omitted_load.cpp real_progress.cpp)
+  SOURCES group_view.cpp held_records.cpp omitted_load.cpp real_progress.cpp unreported_repetitions.cpp)

@@ -65,6 +65,9 @@ void check_start_up(const World& world, GroupId id, bool is_disturbed, StartUpMe
     group.latencies.advance(history.first_delivery.histogram());
     group.all_deliveries.advance(history.end_to_end);
     group.time_to_processed.advance(history.time_to_processed.histogram());
+    group.time_from_first_send.advance(history.time_from_first_send().histogram());
+    for (std::size_t i = 0; i < kGroupLatencies; ++i)
+      group.from_due[i].advance(history.latency_from_due(static_cast<GroupLatency>(i)));
   } else if (was_formed) {
     return;
   }

@@ -1,9 +1,11 @@
 // The rule that says when the start-up of a group ends. docs/reference/measurements.md describes it for users.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <vector>
 
+#include "sim/run/history/deliveries/record_latency.hpp"
 #include "sim/run/progress/latency_window.hpp"
 
 namespace kafkasim::sim {
@@ -21,8 +23,9 @@ class StartUpMeter {
     Instant formed = kNever;  // for a group that was disturbed earlier, the time of that or of its first position
     Instant completed = kNever;
     Duration longest_latency{}, longest_gap{};  // until the later of these times
-    LatencyWindow latencies{};                  // of first deliveries; all three were last advanced at `completed`
-    LatencyWindow all_deliveries{}, time_to_processed{};
+    LatencyWindow latencies{};                  // of first deliveries; all windows were last advanced at `completed`
+    LatencyWindow all_deliveries{}, time_to_processed{}, time_from_first_send{};
+    std::array<LatencyWindow, kGroupLatencies> from_due{};  // by GroupLatency
     std::int64_t records = 0;                   // in its partitions when it had formed
     std::size_t rebalances = 0;                 // until it had formed, including the first one
     std::vector<std::size_t> first_members{};   // in World::consumers

@@ -148,7 +148,10 @@ void GroupWaits::list_partitions(const GroupProgress& progress) {
 }
 
 void GroupWaits::find_held_records(const View& view, const GroupProgress& progress) {
-  for (Partition& partition : partitions_) partition.held = kNoOffset;
+  for (Partition& partition : partitions_) {
+    partition.held = partition.unreported_from = kNoOffset;
+    partition.unreported_to = 0;
+  }
   is_busy_ = false;
   Partition* last = nullptr;
   const auto hold = [&](TopicPartition tp, std::int64_t offset) {
@@ -157,8 +160,13 @@ void GroupWaits::find_held_records(const View& view, const GroupProgress& progre
     if (last != nullptr) last->held = std::min(last->held, offset);
   };
   for (const ConsumerDriver& member : view.members(id_)) {
-    progress.each_polled(member, [&](const PolledRecords& range, std::int64_t, std::int64_t finished) {
+    progress.each_polled(member, [&](const PolledRecords& range, std::int64_t counted, std::int64_t finished) {
       if (finished < range.first.value() + range.count) hold(range.partition, finished);
+      if (counted >= finished) return;
+      if (last == nullptr || last->id != range.partition) last = find(range.partition);
+      if (last == nullptr) return;
+      last->unreported_from = std::min(last->unreported_from, counted);
+      last->unreported_to = std::max(last->unreported_to, finished);
     });
     for (const auto& [tp, open] : member.work.open)
       if (!open.offsets.empty()) hold(tp, open.done());
@@ -184,6 +192,8 @@ Instant GroupWaits::oldest_in_log(const View& view, const GroupProgress& progres
     if (const Offset committed = progress.committed(partition.id); committed.known())
       partition.committed = committed.value();
     next = std::max(began->second, partition.committed);
+  } else if (progress.kind() == GroupProgress::Kind::ordinary) {
+    next = first_abandoned(view, progress, *log, partition, next);
   }
   next = std::max({next, partition.finished, log->log_start().value(), log->first_held().value()});
   const auto& batches = log->batches();
@@ -197,6 +207,38 @@ Instant GroupWaits::oldest_in_log(const View& view, const GroupProgress& progres
   partition.examined = std::max(partition.examined, next);
   partition.newest = std::max(partition.newest, sent);
   return std::min(sent, oldest_late_record(view, *log, partition));
+}
+
+// A member can drop the rest of its poll, for example after a failed commit, while its position stays above those
+// records. The next owner gets them again unless a commit covers them. Returns the first such offset, or else `end`.
+std::int64_t GroupWaits::first_abandoned(const View& view, const GroupProgress& progress, const core::Log& log,
+                                         const Partition& partition, std::int64_t end) const {
+  const std::int64_t begin = std::max({partition.finished, log.log_start().value(), log.first_held().value()});
+  const GroupHistory& group = view.history().group(id_);
+  const auto delivered = begin < end ? group.partitions.find(partition.id) : group.partitions.end();
+  if (delivered == group.partitions.end()) return end;
+  std::int64_t found = end;
+  const auto search = [&](std::int64_t from, std::int64_t to) {
+    if (found < end) return;
+    const Offset committed = progress.committed(partition.id);
+    const MemberSpec& member = view.scenario().consumers[static_cast<std::size_t>(id_.value())].prototype;
+    if (!committed.known() && (!member.commits() || member.config.auto_offset_reset != OffsetReset::earliest)) return;
+    from = std::max(from, committed.value());
+    const auto& batches = log.batches();
+    for (std::size_t i = batches.first_above(Offset{from}); from < to && i < batches.size(); ++i) {
+      const bool waits = is_visible(group, partition.id, log, batches[i]) &&
+                         oldest_in_batch(view, partition, batches[i], from) != kNever;
+      if (waits && from < to) found = from;
+      if (waits) return;
+      from = batches[i].next_offset().value();
+    }
+  };
+  each_gap(delivered->second.worked, begin, end, [&](std::int64_t from, std::int64_t to) {
+    each_common_range(delivered->second.handed_out, from, std::min(to, partition.unreported_from), search);
+    if (partition.unreported_from != kNoOffset)
+      each_common_range(delivered->second.handed_out, std::max(from, partition.unreported_to), to, search);
+  });
+  return found;
 }
 
 // A producer that recovers from an outage appends old records behind the backlog of the other producers.

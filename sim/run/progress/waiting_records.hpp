@@ -39,7 +39,8 @@ class ProducerWaits {
 };
 
 /// Follows the records that one group has yet to process for the first time. A record does not wait if it is lost, or
-/// if the group has skipped it. The input of a transactional pipeline waits until its offset is committed.
+/// if the group has skipped it. A record that a member has polled and abandoned waits until a commit passes it. The
+/// input of a transactional pipeline waits until its offset is committed.
 class GroupWaits {
  public:
   GroupWaits(const View& view, GroupId group);
@@ -66,12 +67,16 @@ class GroupWaits {
     std::int64_t examined = 0;      // `late` covers the log up to here
     Instant newest = kEarliest;     // the latest send time in that part
     std::vector<LateBatch> late{};  // the offsets and the times ascend
+    // The offsets that members have processed in their current poll. The history does not have them as processed yet.
+    std::int64_t unreported_from = 0, unreported_to = 0;
   };
 
   Partition* find(TopicPartition tp);
   void list_partitions(const GroupProgress& progress);
   void find_held_records(const View& view, const GroupProgress& progress);
   Instant oldest_in_log(const View& view, const GroupProgress& progress, Partition& partition) const;
+  std::int64_t first_abandoned(const View& view, const GroupProgress& progress, const core::Log& log,
+                               const Partition& partition, std::int64_t end) const;
   Instant oldest_late_record(const View& view, const core::Log& log, Partition& partition) const;
   Instant oldest_in_batch(const View& view, const Partition& partition, const Batch& batch, std::int64_t& from) const;
   Instant oldest_in_producers(const View& view, const std::vector<UnansweredRecords>& records);

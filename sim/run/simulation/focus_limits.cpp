@@ -274,7 +274,8 @@ constexpr std::string_view kMetricsOfStates =
     " compression_ratio ";
 constexpr std::string_view kMetricsOfLag = " lag committed_lag stable_lag position_lag committed_time_lag ";
 constexpr std::string_view kEstimatedMetrics =
-    " sent acked in_log delivered processed throughput latency end_to_end first_delivery time_to_processed ";
+    " sent acked in_log delivered processed throughput latency end_to_end first_delivery time_to_processed"
+    " time_from_first_send ";
 
 // The estimate has whole clients and topics, and no times of single records.
 FocusedValue focused_metric(const Term& term, bool over_time) {

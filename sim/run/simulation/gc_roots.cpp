@@ -128,20 +128,6 @@ std::vector<std::string> forwarding_topics(const Scenario& scenario) {
   return topics;
 }
 
-bool reads_outputs(const Scenario& scenario, const GroupSpec& reader) {
-  for (const GroupSpec& group : scenario.consumers)
-    for (const MemberSpec& member : group.members)
-      if (member.pipeline.on() && may_read(reader, member.pipeline.to)) return true;
-  return false;
-}
-
-// Pipelines that share a group can differ from its prototype.
-bool deduplicates_by_id(const GroupSpec& group) {
-  for (const MemberSpec& member : group.members)
-    if (member.deduplicate == Deduplicate::id) return true;
-  return group.prototype.deduplicate == Deduplicate::id;
-}
-
 // Whether the outputs of this pipeline can be retired: see pipeline_gc.hpp. Its inputs must keep their offsets, and
 // only the check of effects may ask for the input of an output that all consumers have passed.
 bool can_retire_outputs(const Scenario& scenario, const GroupSpec& own, const MemberSpec& member) {
@@ -152,9 +138,7 @@ bool can_retire_outputs(const Scenario& scenario, const GroupSpec& own, const Me
     if (may_read(own, topic)) return false;
   return std::none_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const GroupSpec& group) {
     if (member.pipeline.stateful() && may_read(group, member.pipeline.store.changelog)) return true;
-    // The id of an output is that of its input, which the application looks up in all earlier pipelines.
-    const bool follows_ids = deduplicates_by_id(group) && (may_read(group, member.pipeline.to) || !forwarding.empty());
-    return (follows_ids && reads_outputs(scenario, own)) || (group.one_by_one() && group.used_by_timeline);
+    return group.one_by_one() && group.used_by_timeline;
   });
 }
 

@@ -107,14 +107,13 @@ void end_omitted_period(World& world) {
   const OmittedPeriod& period = *world.omitted->periods.back();
   for (const auto& [host, load] : period.load.producers) {
     const std::int64_t records = period.before(world.now(), load.records);
-    world.history.produce_latency(host).add_copies(load.latencies[ClientLoad::produce], records);
+    world.history.add_omitted(host, load.latencies[ClientLoad::produce], records);
     for (std::size_t i = 1; i < load.latencies.size(); ++i)
       if (load.latencies[i].count() > 0) world.splits.part_of(host, i - 1).add_copies(load.latencies[i], records);
   }
   for (std::size_t i = 0; i < period.load.groups.size(); ++i) {
     const ClientLoad& load = period.load.groups[i];
-    for (std::size_t kind = 0; LatencyHistogram* histogram : world.history.group_latencies(group_with_index(i)))
-      histogram->add_copies(load.latencies[kind++], period.before(world.now(), load.records));
+    world.history.add_omitted(group_with_index(i), load.latencies, period.before(world.now(), load.records));
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/record_lineage.hpp"
 #include "sim/run/workload/record_processing.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
@@ -154,6 +155,9 @@ void report_processed(World& world, const ConsumerDriver& driver, const PolledRe
   world.history.processed(
       driver.host, range, first_done, spacing, [&world](const RecordOrigin& record) { return key_of(world, record); },
       [&world, &range] { return authoritative_log(View{world}, range.partition); },
+      [&world, &range](HostIndex sender, std::int64_t number) {
+        return forwarded_lineage(View{world}, sender, number, range.partition.topic);
+      },
       world.observer != nullptr ? world.observer->first_processed : nullptr);
 }
 

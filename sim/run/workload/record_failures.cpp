@@ -8,22 +8,11 @@
 namespace kafkasim::sim {
 namespace {
 
-// A pipeline's output has the id of its input, so a repeated output has the same id.
-std::pair<RecordSource, std::int64_t> record_id(const World& world, const RecordOrigin& record) {
-  std::pair<RecordSource, std::int64_t> id{record.source, record.number};
-  while (!id.first.preloaded.topic.known() && world.hosts[id.first.producer].role != Role::outside) {
-    const ProducerDriver& producer = *View{world}.producer_driver(id.first.producer);
-    const auto before = producer.sent_on.find(id.second);
-    if (before == producer.sent_on.end()) break;
-    id = {before->second.source, before->second.number};
-  }
-  return id;
-}
-
-// The key under which a processed record is stored: its id, or its partition and offset.
-std::pair<RecordSource, std::int64_t> deduplication_key(const World& world, const ConsumerDriver& driver,
-                                                        const UnprocessedRecord& record) {
-  if (driver.member.deduplicate == Deduplicate::id) return record_id(world, record.origin);
+// The key under which a processed record is stored: its id, or its partition and offset. A pipeline's output has the
+// id of its input, so a repeated output has the same id.
+std::pair<RecordSource, std::int64_t> deduplication_key(const ConsumerDriver& driver, const UnprocessedRecord& record) {
+  const RecordLineage& first = record.origin.lineage;
+  if (driver.member.deduplicate == Deduplicate::id) return {first.source, first.number};
   return {{0, record.partition}, record.offset.value()};
 }
 
@@ -75,7 +64,7 @@ Duration retry_delay(const World& world, const FailureSpec& failure, TopicId top
 
 bool is_duplicate(const World& world, const ConsumerDriver& driver, const UnprocessedRecord& record) {
   if (driver.member.deduplicate == Deduplicate::none) return false;
-  const auto [source, number] = deduplication_key(world, driver, record);
+  const auto [source, number] = deduplication_key(driver, record);
   const auto& processed = world.processed.at(driver.group);
   const auto found = processed.find(source);
   return found != processed.end() && found->second.contains(number);
@@ -83,7 +72,7 @@ bool is_duplicate(const World& world, const ConsumerDriver& driver, const Unproc
 
 void mark_processed(World& world, const ConsumerDriver& driver, const UnprocessedRecord& record) {
   if (driver.member.deduplicate == Deduplicate::none) return;
-  const auto [source, number] = deduplication_key(world, driver, record);
+  const auto [source, number] = deduplication_key(driver, record);
   world.processed.at(driver.group)[source].insert(number, number + 1);
 }
 

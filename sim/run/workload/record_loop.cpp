@@ -152,7 +152,7 @@ void enqueue_polled(World& world, ConsumerDriver& driver, const PollReturned& po
       known->second.committed = range.first.value();
     add_open_records(work, range);
     const bool is_own_copy = world.history.is_own_copy(driver.host, range);
-    for (UnprocessedRecord& record : records_of(world, range)) {
+    for (UnprocessedRecord& record : records_of(world, range, is_own_copy)) {
       if (!is_own_copy) record.origin.entry = {record.partition, record.id};
       if (const auto before = work.awaiting_retry.find(range.partition); before != work.awaiting_retry.end() &&
                                                                          before->second.offset == record.offset &&

@@ -1,7 +1,9 @@
 // Identifies the records that an application receives, and copies them to other topics.
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/producer_steps.hpp"
+#include "sim/run/workload/record_lineage.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/world/traffic.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -44,7 +46,18 @@ GivenText copy_of(const World& world, const RecordOrigin& record) {
 
 }  // namespace
 
-std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecords& range) {
+std::optional<RecordLineage> forwarded_lineage(const View& view, HostIndex sender, std::int64_t number, TopicId topic) {
+  const ProducerDriver* driver = view.producer_driver(sender);
+  if (driver == nullptr || !driver->member) return std::nullopt;
+  const auto input = driver->sent_on.find(number);
+  if (input == driver->sent_on.end()) return std::nullopt;
+  RecordLineage lineage = input->second.lineage;
+  const auto group = static_cast<std::int64_t>(view.consumer_driver(*driver->member)->group);
+  lineage.route = index_word(index_word(lineage.route, group), topic.value()) | 1;
+  return lineage;
+}
+
+std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecords& range, bool is_own_copy) {
   std::vector<UnprocessedRecord> records;
   records.reserve(static_cast<std::size_t>(range.count));
   const RecordSpans spans = world.history.identify(range);
@@ -52,7 +65,8 @@ std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecord
   const auto add = [&](RecordSource source, std::int64_t number, Instant sent = kStart) {
     const Offset offset = range.first + std::ssize(records);
     if (offset.value() == span->end_offset()) ++span;
-    const RecordOrigin origin{source, number, range.partition, offset, 0, range.batch->leader_epoch, sent - kStart};
+    RecordOrigin origin{source, number, range.partition, offset, 0, range.batch->leader_epoch, sent - kStart};
+    origin.lineage = {source, number, origin.sent};
     records.push_back({range.partition, offset, origin, 0, span->id + offset.value() - span->offset});
   };
   const RecordRuns* runs = world.history.runs_of(range.batch->payload);
@@ -69,9 +83,11 @@ std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecord
   each_part(*runs, range.skip, range.count, [&](const RecordRun& run) {
     for (std::int64_t number = run.first; number < run.first + run.count; ++number) {
       add({host, {}}, number, run.timestamp(static_cast<std::int32_t>(number - run.first)));
-      if (!keeps_identity) continue;
-      if (const auto before = producer->sent_on.find(number); before != producer->sent_on.end())
-        records.back().origin = before->second;
+      if (producer == nullptr || !producer->member) continue;
+      const std::optional<RecordLineage> lineage = forwarded_lineage(View{world}, host, number, range.partition.topic);
+      if (!lineage) continue;
+      if (keeps_identity) records.back().origin = producer->sent_on.at(number);
+      if (!is_own_copy) records.back().origin.lineage = *lineage;
     }
   });
   return records;

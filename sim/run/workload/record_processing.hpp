@@ -52,8 +52,8 @@ void on_forward_result(World& world, const ProducerDriver& sender, std::int64_t 
 
 // --- the identity of records (record_origins.cpp) -------------------------------------------------------------------
 
-/// The records of a range that poll() has returned, each with its origin.
-std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecords& range);
+/// The records of a range that poll() has returned, each with its origin. `is_own_copy` is as in History.
+std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecords& range, bool is_own_copy = false);
 /// Returns nullopt for a null key.
 std::optional<std::string> key_of(const World& world, const RecordOrigin& record);
 /// The properties by which `on.failure` and `slow.records` select the record.

@@ -16,6 +16,7 @@ class Group:
 
     name: str
     starts_at_beginning: bool = False
+    dead_letter_topics: set = field(default_factory=set)
     delivered: set = field(default_factory=set)
     processed: Counter = field(default_factory=Counter)
     finished_as: dict = field(default_factory=lambda: defaultdict(set))  # by kind of detail, such as given_up
@@ -35,7 +36,9 @@ def copy_fate(trace, group, partition, offset, entry):
     compacted = (offset, entry.record) in trace.compacted
     if entry.record in group.delivered:
         resumes = min(position, committed) if committed >= 0 else position
-        return "dropped" if deleted or compacted or offset < resumes else "waiting", False
+        if compacted and (offset >= resumes or offset in reading.due_again):
+            return "compacted", False
+        return "dropped" if deleted or offset < resumes else "waiting", False
     if reading.start is None:
         early = deleted or not group.starts_at_beginning
     else:
@@ -63,16 +66,43 @@ def fates_of_copies(trace, group):
     return fates
 
 
-def state_of(trace, group, record, fate, is_aborted):
+def kept_dead_letters(trace, group):
+    """Returns the originals of the group's dead letters that are stored, removed on purpose, or processed."""
+    stored = {entry.record for partition in trace.leaders for entry in trace.leader_log(partition).history().values()}
+    processed = {record for reader in trace.groups.values() for record in reader.processed}
+    return {
+        trace.originals[copy]
+        for copy in trace.originals.keys() & (stored | trace.removed | processed)
+        if group.owns(trace, copy) and trace.topics[copy] & group.dead_letter_topics
+    }
+
+
+def times_processed(trace, group):
+    """Of the copies that another group has sent to one topic for one record, the first processed one stands for all."""
+    times, first_copies = Counter(), {}
+    for record, number in group.processed.items():
+        if record in trace.originals:
+            lineage = trace.originals[record], record[0].split("/")[0], *trace.topics[record]
+            record = first_copies.setdefault(lineage, record)
+        times[record] += number
+    return times
+
+
+def state_of(trace, group, record, fate, is_aborted, times, kept):
     if group.processed[record]:
-        return "once" if group.processed[record] == 1 else "twice"
-    if any(record in group.finished_as[kind] for kind in ("dead_lettered", "given_up", "deduplicated")):
+        return {0: "not_meant", 1: "once"}.get(times[record], "twice")
+    is_dead_lettered = record in group.finished_as["dead_lettered"]
+    if is_dead_lettered and record in kept:
+        return "missing"
+    if any(record in group.finished_as[kind] for kind in ("given_up", "deduplicated")):
         return "missing"
     topics = {partition.rsplit("-", 1)[0] for partition in group.final}
     if group.owns(trace, record) or not topics & trace.topics[record]:
         return "not_meant"
     if record in group.finished_as["held"] or fate == "waiting" or (fate is None and record in trace.buffered):
         return "waiting"
+    if is_dead_lettered:
+        return "missing_dead_letter_lost"
     if record in group.finished_as["sent_on"]:
         return "missing"
     if fate is not None:
@@ -87,8 +117,10 @@ def count(trace, group):
     """Returns the records by state, and the figure `skipped`."""
     copies, counts = fates_of_copies(trace, group), Counter()
     aborted = trace.aborted_unsent | {entry.record for entry in trace.aborted}
+    times, kept = times_processed(trace, group), kept_dead_letters(trace, group)
     for record in trace.topics:
         fate, is_skipped = min(copies[record], key=lambda copy: BY_COPY.index(copy[0]), default=(None, False))
-        counts[state_of(trace, group, record, fate, record in aborted)] += 1
+        counts[state_of(trace, group, record, fate, record in aborted, times, kept)] += 1
         counts["skipped"] += is_skipped and record not in group.finished_as["sent_on"]
+    counts["missing"] += counts["missing_dead_letter_lost"]
     return counts

@@ -6,6 +6,7 @@
 #include "core/client/producer.hpp"
 #include "sim/record/recorder/flow/flow_marks.hpp"
 #include "sim/record/recorder/flow/flow_recorder.hpp"
+#include "sim/run/check/stuck_records.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/outside_history.hpp"
 #include "sim/run/progress/omitted_load.hpp"
@@ -243,8 +244,12 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
         flow.slowest = std::max(flow.slowest, row.slowest_arrived);
     flow.waiting = waiting_rows(grid, clients_[i], flow.is_group ? lag_peaks[i] : std::span<const SeriesPoint>{});
     // A group that has failed over has no simulated application.
-    const bool processes = flow.is_group && !world.scenario().mirror &&
-                           view.history().group(flow.name)->time_to_processed.slowest() != nullptr;
+    const bool has_application = flow.is_group && !world.scenario().mirror;
+    // The counts of the intervals have only those waiting records that poll() has not returned.
+    const Instant stuck = has_application ? stuck_since(view, verdict, flow.name) : kNever;
+    if (stuck != kNever) clients_[i].intervals[interval_at(stuck)].to_process.add(stuck, grid.edges.back());
+    const bool processes =
+        has_application && (stuck != kNever || view.history().group(flow.name)->time_to_processed.slowest() != nullptr);
     const auto& last = flow.waiting.back().records;
     flow.age = age_line(grid, clients_[i], processes ? &FlowInterval::to_process : &FlowInterval::to_arrive,
                         last[WaitingRow::in_producer] + last[WaitingRow::in_log] == 0);

@@ -178,7 +178,11 @@ class RunMeasurements : MeasurementList {
     show_if(figures["missing_aborted"] > 0, {Figure::missing_aborted});
     show_if(figures["missing_deleted"] > 0, {Figure::missing_deleted});
     show_if(figures["missing_forwarded"] > 0, {Figure::missing_forwarded});
+    show_if(figures["missing_dead_letter_lost"] > 0, {Figure::missing_dead_letter_lost});
     show_if(figures["missing_deduplicated"] > 0, {Figure::missing_deduplicated});
+    // A run that ends with its traffic leaves the records of the last moment unprocessed.
+    const bool are_few = figures["unfinished"] * (result_.simulated / 1s) <= result_.total["sent"];
+    show_if(figures["unfinished"] > 0 && !figures.is_scripted && !(result_.cut_off && are_few), {Figure::unfinished});
     // These figures would only repeat another one.
     hide_if(figures["processed"] == figures["delivered"], {Figure::processed});
     hide_if(figures.share || figures["out_of_order"] <= figures["redelivered"], {Figure::out_of_order});
@@ -187,6 +191,7 @@ class RunMeasurements : MeasurementList {
     group_pauses(name, later, figures);
     group_lag(*find_figures(result_.lag, name), later, figures);
     group_latency(later);
+    chain_latency(later, find_figures(result_.time_from_first_send, name) != nullptr);
     // Preloaded records have no send time.
     hide_if(later.latency.count == 0 && figures["delivered"] > 0,
             {Figure::median_end_to_end, Figure::p99_end_to_end, Figure::max_end_to_end});
@@ -265,6 +270,16 @@ class RunMeasurements : MeasurementList {
     add_latency(Figure::median_all_deliveries, later.all_deliveries);
     hide_if(later.all_deliveries.count <= later.latency.count,
             {Figure::median_all_deliveries, Figure::p99_all_deliveries, Figure::max_all_deliveries});
+  }
+
+  // Without forwarded records, these figures only repeat the time from send().
+  void chain_latency(const StartUpFigures& later, bool has_forwarded_records) {
+    const LatencyFigures &chain = later.time_from_first_send, &own = later.time_to_processed;
+    add_latency(Figure::median_time_from_first_send, chain);
+    const bool differs = has_forwarded_records && chain.count > 0 && (chain.p50 != own.p50 || chain.max != own.max);
+    show_if(differs, {Figure::median_time_from_first_send, Figure::max_time_from_first_send});
+    hide_if(!differs,
+            {Figure::median_time_from_first_send, Figure::p99_time_from_first_send, Figure::max_time_from_first_send});
   }
 
   void group_start_up(const StartUpFigures& later, const StartUpFigures& whole, bool share) {

@@ -43,6 +43,7 @@ bool is_latency_row(const Measurement& row, const Result& result, bool is_lesson
              (!has_median_before_fault(row, result) && (!is_lesson || result.delivery.empty()));
     case Figure::median_end_to_end:
     case Figure::median_time_to_processed:
+    case Figure::median_time_from_first_send:
       return has_own_problem(row, result) || !result.has_fault;
     case Figure::max_latency:
       if (result.delivery.empty()) return result.has_fault || is_long || !is_lesson;
@@ -50,6 +51,7 @@ bool is_latency_row(const Measurement& row, const Result& result, bool is_lesson
     case Figure::max_end_to_end:
       return !has_processed || (group->has_late_processing() && has_own_problem(row, result));
     case Figure::max_time_to_processed:
+    case Figure::max_time_from_first_send:
       return result.has_fault || is_long || !is_lesson;
     default:
       return false;
@@ -89,7 +91,8 @@ bool is_summary_row(const Measurement& row, const Result& result, bool is_lesson
       return Duration{row.value.number} >= kShortestOutage;
     case Figure::redelivered:
       if (const DeliveryFigures* group = find_figures(result.delivery, row.client))
-        return row.value.number != 0 && row.value.number != (*group)["processed_again"];
+        return row.value.number != 0 && (row.value.number != (*group)["processed_again"] ||
+                                         !group->further_copies.empty());
       [[fallthrough]];
     default:
       return row.value.number != 0;

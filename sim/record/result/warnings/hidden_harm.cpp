@@ -9,13 +9,13 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/common/util/strings.hpp"
+#include "sim/record/result/warnings/due_latency.hpp"
 #include "sim/record/result/warnings/entry_report.hpp"
 #include "sim/record/result/warnings/warnings.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/recorder.hpp"
 #include "sim/run/expect/time_scopes.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/metrics/statistic.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -290,7 +290,7 @@ class HarmFinder {
     if (has_start && is_one_of(" lost lost_unacked duplicated reordered failed_in_log "))
       try_own_form(test, {"warning.only.results-in-range"});
     if (line_->scope.kind == ScopeKind::after) return;
-    if (is_one_of(" latency end_to_end first_delivery time_to_processed ")) {
+    if (is_one_of(" latency end_to_end first_delivery time_to_processed time_from_first_send ")) {
       if (const std::optional<Duration> latency = latency_beyond_range())
         try_own_form(onwards, {"warning.only.finished-in-range", {{"time", *latency}}});
     } else if (has_start &&
@@ -319,43 +319,23 @@ class HarmFinder {
 
   // A latency starts at send(). Its bound must also hold from the time at which the records were due.
   void check_overdue_sends() {
-    if (!is_one_of(" latency end_to_end first_delivery time_to_processed ") || metric_->name.subject.number) return;
-    const std::vector<std::string> producers = subjects('R');
+    const std::string_view metric = metric_->name.name->name;
+    const Subject& subject = metric_->name.subject;
+    if (!counts_from_send(metric) || subject.number) return;
+    const std::vector<std::string> producers = first_producers(view_, metric, subject, subjects('R'));
     const auto late_sends = [&](const std::string& name) { return history_of(name).late.longest(); };
     const auto latest = std::max_element(producers.begin(), producers.end(),
                                          [&](const auto& a, const auto& b) { return late_sends(a) < late_sends(b); });
     if (latest == producers.end() || late_sends(*latest) < 1s) return;
-    const Value wait = wait_from_due(producers);
+    std::optional<Span> range;
+    if (is_range(line_->scope.kind) || line_->scope.kind == ScopeKind::before) {
+      const RunInterval interval = TimeScopes{view_}.interval_of(*line_);
+      range = Span{interval.from, interval.to};
+    }
+    const Value wait = latency_from_due(view_, result_, metric, subject, producers, range);
     if (wait.is_none() || holds_for(*line_, wait)) return;
     try_form("overdue(" + without_instance(*latest) + ") < 1s",
              {"warning.only.from-send", {{"time", Duration{wait.number}}}}, HarmOwner::own_name);
-  }
-
-  // The line's statistic from the due time. For a group, the time until the acknowledgement stands for its lower bound.
-  Value wait_from_due(const std::vector<std::string>& producers) const {
-    const Subject& subject = metric_->name.subject;
-    const bool has_range = is_range(line_->scope.kind) || line_->scope.kind == ScopeKind::before;
-    const RunInterval range = has_range ? TimeScopes{view_}.interval_of(*line_) : RunInterval{};
-    LatencyHistogram waits;
-    for (const std::string& name : producers) {
-      const ProducerHistory& history = history_of(name);
-      if (has_range) {
-        history.payloads.each([&](PayloadId, const Payload& payload) {
-          if (payload.state == Payload::State::acked && payload.done >= range.from && payload.done <= range.to)
-            for (const RecordRun& run : payload.runs) history.late.add_waits(run, payload.done, waits);
-        });
-      } else {
-        waits.merge(history.latency_from_due ? *history.latency_from_due : history.latency);
-        if (subject.word == "max") waits.add(history.late.longest());  // that record may never have been sent
-      }
-    }
-    // The peak age has the exact maximum of a group, unless the processing takes longer than the line allows.
-    if (const GroupHistory* group = view_.history().group(subject.group);
-        group != nullptr && subject.word == "max" && !has_range &&
-        holds_for(*line_, Value::duration(group->time_to_processed.histogram().max())))
-      for (const ClientRecovery& client : result_.recovery)
-        if (client.client == subject.group) waits.add(client.peak_age);
-    return histogram_statistic(waits, subject.word);
   }
 
   const ProducerHistory& history_of(const std::string& producer) const {

@@ -28,18 +28,20 @@ struct ReceivedRecords {
   IntervalSet delivered, processed;
   IntervalSet dismissed;  // finished without processing: skipped by the application, or sent to another topic
   // These have the ids of ledger entries, so they include what has happened to the copies in retry topics.
-  IntervalSet processed_as_copy, repeated;
+  IntervalSet processed_as_copy, repeated;  // GroupHistory::repeated_lineages has the repeated forwarded records
+  IntervalSet further_copies;               // forwarded records that were processed after another one of their lineage
   IntervalSet given_up, dead_lettered, forwarded;
   IntervalSet known, mistaken;  // deduplication has skipped it: by the id of its original, or by its offset
   friend bool operator==(const ReceivedRecords&, const ReceivedRecords&) = default;
-  FIELDS(delivered, processed, dismissed, processed_as_copy, repeated, given_up, dead_lettered, forwarded, known,
-         mistaken)
+  FIELDS(delivered, processed, dismissed, processed_as_copy, repeated, further_copies, given_up, dead_lettered,
+         forwarded, known, mistaken)
 };
 
 struct DeliveredPartition {
   ReceivedRecords records;  // use GroupHistory::records_like() to find the sets of an id
   // The offsets tell a redelivery from a duplicate in the log.
   IntervalSet handed_out;                       // the offsets that poll() has returned, with any record
+  IntervalSet due_again;                        // the group has gone back to them, and has not received them since
   IntervalSet worked;                           // the offsets whose latest delivered record is processed
   IntervalSet worked_earlier;                   // the offsets at which a replaced record was processed
   IntervalSet looked_up;                        // GroupHistory::latest_done covers the processed records among these
@@ -54,7 +56,7 @@ struct DeliveredPartition {
   Instant worked_until = kEarliest;         // the latest known time at which a member was processing its records
   friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;
   FIELDS(records, handed_out, worked, worked_earlier, reached, delivered, processed, out_of_order, dropped, aborted,
-         aborted_read_committed, aborted_read_uncommitted, last_member, worked_until, looked_up)
+         aborted_read_committed, aborted_read_uncommitted, last_member, worked_until, looked_up, due_again)
 
   void add_aborted(Instant now, std::int64_t count, bool read_committed) {
     aborted.add(now, count);

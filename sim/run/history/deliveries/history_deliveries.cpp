@@ -66,9 +66,10 @@ IntervalSet& dismissed_by(WorkAct act, GroupHistory& group, const RecordOrigin& 
   return group.deduplicates_by_id ? records.known : records.mistaken;
 }
 
-// `next` has the member, the partition and the times at which the records have reached the step.
-void add_latencies(RecordLatency& latency, const RecordSpan& span, TimedRecords next, bool keeps_times,
-                   std::vector<TimedRecords>* copies = nullptr) {
+// Calls visit(records) for each run of the span. `next` has the member, the partition and the times at which the
+// records have reached the step.
+template <class Visit>
+void each_timed_run(const RecordSpan& span, TimedRecords next, Visit&& visit) {
   if (span.runs == nullptr) return;
   next.producer = span.producer;
   next.offset = Offset{span.offset};
@@ -77,10 +78,25 @@ void add_latencies(RecordLatency& latency, const RecordSpan& span, TimedRecords 
     next.number = run.first;
     next.sent = run.handed_over;
     next.send_spacing = run.spacing;
-    latency.add(next, keeps_times);
-    if (copies != nullptr) copies->push_back(next);
+    visit(next);
     next = next.record(run.count);
   });
+}
+
+// The group has processed a forwarded record of a lineage that it had processed before. `is_new_copy` is false if it
+// had also processed the ledger entry `id`.
+void repeat_lineage(GroupHistory& group, const RecordLineage& lineage, ReceivedRecords& ledger, RecordId id,
+                    bool is_new_copy) {
+  group.repeated_lineages.insert(lineage);
+  if (is_new_copy) ledger.further_copies.insert(id, id + 1);
+}
+
+// What makes two acts concern the same record. Deduplication is about copies, so each copy in a log is a record of its
+// own there. The reader of a dead letter topic goes by the lineage.
+RecordLineage subject_of(WorkAct act, const UnprocessedRecord& record) {
+  if (act == WorkAct::known) return {{0, record.partition}, record.offset.value()};
+  if (act == WorkAct::dead_lettered || act == WorkAct::dead_lettered_again) return record.origin.lineage;
+  return {record.origin.source, record.origin.number};
 }
 
 // The group receives a record at `begin` of a log that no longer has the records of this or an earlier epoch there.
@@ -108,6 +124,7 @@ std::int64_t deliver_offsets(const GroupHistory& group, DeliveredPartition& at, 
     const bool has_new_records = at.handed_out.count(begin, end) > again.size();
     forget_replaced(at, has_new_records ? epoch : LeaderEpoch{epoch.value() - 1}, begin);
     at.take_up(begin, end);
+    at.due_again.erase(begin, end);
     at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, span.count));
   }
   if (const auto aborted = partition.aborted.find(epoch);
@@ -194,14 +211,21 @@ IntervalSet GroupHistory::received(TopicPartition tp, const RecordSpan& span) co
   return offsets;
 }
 
-[[gnu::cold]] std::vector<Unworked> GroupHistory::unworked() const {
+[[gnu::cold]] std::vector<Unworked> History::unworked(const GroupHistory& group) const {
   std::vector<Unworked> ranges;
-  for (const auto& [tp, part] : partitions) {
-    const auto until = committed.find(tp);
-    if (until == committed.end()) continue;
-    for (const auto& [first, held] : part.dropped)
-      if (const std::int64_t records = unfinished(part, first).count(0, until->second.value()); records > 0)
+  for (const auto& [tp, part] : group.partitions) {
+    const auto until = group.committed.find(tp);
+    if (until == group.committed.end()) continue;
+    const IntervalSet& compacted = partition(tp).compacted;
+    for (const auto& [first, held] : part.dropped) {
+      IntervalSet offsets = group.unfinished(part, first);
+      // The group went back to these records, and compaction had replaced them.
+      each_common_range(part.due_again, first, held.end, [&](std::int64_t begin, std::int64_t end) {
+        each_common_range(compacted, begin, end, [&](std::int64_t from, std::int64_t to) { offsets.erase(from, to); });
+      });
+      if (const std::int64_t records = offsets.count(0, until->second.value()); records > 0)
         ranges.push_back({tp, records, held.member, held.at});
+    }
   }
   return ranges;
 }
@@ -293,15 +317,35 @@ void History::deliver(GroupHistory& group, HostIndex member, const PolledRecords
       group.redelivered += deliver_offsets(group, at, partition(range.partition), range, span, now);
     for (ApplicationDeliveries& application : group.applications) application.add(member, range.partition, span, now);
     IntervalSet& delivered = group.records_like(at, span.id).delivered;
-    each_gap(delivered, span.id, span.end_id(), [&](RecordId from, RecordId to) {
-      add_latencies(group.first_delivery, span.part(from, to),
-                    {.member = member, .partition = range.partition, .reached = now}, keep_deliveries_);
-    });
+    if (span.runs != nullptr) {
+      const LateSends& late = producers_.at(span.producer).late;
+      each_gap(delivered, span.id, span.end_id(), [&](RecordId from, RecordId to) {
+        each_timed_run(span.part(from, to), {.member = member, .partition = range.partition, .reached = now},
+                       [&](const TimedRecords& timed) { group.first_delivery.add(timed, late, keep_deliveries_); });
+      });
+      if (!group.end_to_end_from_due && late.has_late_records()) group.end_to_end_from_due = group.end_to_end;
+      each_part(*span.runs, span.skip, span.count, [&](const RecordRun& run) {
+        group.end_to_end.add_run(now - run.handed_over, run.spacing, run.count);
+        if (group.end_to_end_from_due) late.add_waits(run, now, *group.end_to_end_from_due);
+      });
+    }
     delivered.insert(span.id, span.end_id());
-    if (span.runs != nullptr)
-      each_part(*span.runs, span.skip, span.count,
-                [&](const RecordRun& run) { group.end_to_end.add_run(now - run.handed_over, run.spacing, run.count); });
   }
+}
+
+void History::add_processing_time(GroupHistory& group, const TimedRecords& records, const RecordLineage* lineage,
+                                  std::vector<TimedRecords>* first) const {
+  if (lineage != nullptr && !group.along_chain) group.along_chain = group.time_to_processed;
+  group.time_to_processed.add(records, producers_.at(records.producer).late, keep_deliveries_);
+  if (first != nullptr) first->push_back(records);
+  if (!group.along_chain || (lineage != nullptr && lineage->source.preloaded.topic.known())) return;
+  TimedRecords chain = records;
+  if (lineage != nullptr) {
+    chain.producer = lineage->source.producer;
+    chain.number = lineage->number;
+    chain.sent = kStart + lineage->sent;
+  }
+  group.along_chain->add(chain, producers_.at(chain.producer).late, keep_deliveries_);
 }
 
 // Whether the group has processed exactly those records of this producer and partition that were sent before `id`. If
@@ -366,7 +410,8 @@ void History::check_key_order(GroupHistory& group, HostIndex member, const Recor
 }
 
 void History::processed(HostIndex member, const PolledRecords& range, Instant first_done, Duration spacing,
-                        const KeyLookup& key_of, const LogLookup& log_of, std::vector<TimedRecords>* first) {
+                        const KeyLookup& key_of, const LogLookup& log_of, const LineageLookup& lineage_of,
+                        std::vector<TimedRecords>* first) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
   const TopicPartition tp = range.partition;
@@ -384,15 +429,15 @@ void History::processed(HostIndex member, const PolledRecords& range, Instant fi
       check_key_order(*group, member, record, *key, done_at(offset + i));
     }
   };
-  for (const RecordSpan& span : identify(range)) {
+  // `lineage` is null, or belongs to the only record of the span.
+  const auto process = [&](const RecordSpan& span, const RecordLineage* lineage) {
     ReceivedRecords& records = group->records_like(at, span.id);
     std::int32_t known = span.count;
     each_gap(records.processed, span.id, span.end_id(), [&](RecordId from, RecordId to) {
       RecordSpan fresh = span.part(from, to);
       known -= fresh.count;
-      add_latencies(group->time_to_processed, fresh,
-                    {.member = member, .partition = tp, .reached = done_at(fresh.offset), .spacing = spacing},
-                    keep_deliveries_, first);
+      each_timed_run(fresh, {.member = member, .partition = tp, .reached = done_at(fresh.offset), .spacing = spacing},
+                     [&](const TimedRecords& timed) { add_processing_time(*group, timed, lineage, first); });
       if (group->has_keys && follows_earlier_records(records, from, span.producer)) return;
       if (span.runs == nullptr) return check_keys({0, tp}, fresh.offset, fresh.offset, fresh.count);
       each_part(*span.runs, fresh.skip, fresh.count, [&](const RecordRun& run) {
@@ -411,6 +456,22 @@ void History::processed(HostIndex member, const PolledRecords& range, Instant fi
       each_common_range(records.processed, span.id, span.end_id(),
                         [&](RecordId from, RecordId to) { records.repeated.insert(from, to); });
     records.processed.insert(span.id, span.end_id());
+  };
+  const auto process_forwarded = [&](const RecordSpan& record, const std::optional<RecordLineage>& lineage) {
+    if (!lineage || group->done.insert(*lineage)) return process(record, lineage ? &*lineage : nullptr);
+    ReceivedRecords& records = group->records_like(at, record.id);
+    repeat_lineage(*group, *lineage, records, record.id, records.processed.insert(record.id, record.end_id()) == 0);
+    count_incident(*group, WorkAct::again, tp, 1, member, Offset{record.offset}, done_at(record.offset));
+    if (!was_deleted(at, tp, range.first)) at.worked.insert(record.offset, record.end_offset());
+  };
+  for (const RecordSpan& span : identify(range)) {
+    if (!is_from_other_member(*group, span)) {
+      process(span, nullptr);
+      continue;
+    }
+    each_numbered(span, [&](RecordId id, std::int64_t number) {
+      process_forwarded(span.part(id, id + 1), lineage_of(span.producer, number));
+    });
   }
 }
 
@@ -418,11 +479,7 @@ void History::acted(HostIndex member, WorkAct act, const WorkedRecord& record, I
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
   const UnprocessedRecord& input = record.record;
-  // Deduplication is about copies, so each copy in a log counts as a record of its own.
-  const bool by_offset = act == WorkAct::known;
-  const RecordSource source = by_offset ? RecordSource{0, input.partition} : input.origin.source;
-  const std::int64_t number = by_offset ? input.offset.value() : input.origin.number;
-  const bool repeated = group->acted_on[{act, record.to}][source].insert(number, number + 1) > 0;
+  const bool repeated = !group->acted_on[{act, record.to}].insert(subject_of(act, input));
   count_act(*group, act, input.partition, 1, repeated ? 0 : 1,
             {.first = now,
              .last = now,
@@ -461,15 +518,15 @@ void History::worked_through(HostIndex member, const WorkedRecord& record, Insta
                                ? has_known_id || ledger.processed_as_copy.contains(entry.id)
                                : ledger.processed_as_copy.insert(entry.id, entry.id + 1) > 0 ||
                                      ledger.processed.contains(entry.id);
-  if (is_repeated) ledger.repeated.insert(entry.id, entry.id + 1);
-  if (group->done[origin.source].insert(origin.number, origin.number + 1) > 0 || has_known_id)
-    return acted(member, WorkAct::again, record, now, event);
-  if (!origin.source.preloaded.topic.known()) {
-    const TimedRecords timed{origin.source.producer, member, 1, origin.partition, origin.number, origin.offset,
-                             kStart + origin.sent,   now};
-    group->time_to_processed.add(timed, keep_deliveries_);
-    if (first != nullptr) first->push_back(timed);
-  }
+  const bool is_known = !group->done.insert(origin.lineage), is_forwarded = origin.lineage.is_forwarded();
+  if (is_forwarded && is_known) repeat_lineage(*group, origin.lineage, ledger, entry.id, !is_repeated);
+  if (!is_forwarded && is_repeated) ledger.repeated.insert(entry.id, entry.id + 1);
+  if (is_known || has_known_id) return acted(member, WorkAct::again, record, now, event);
+  if (!origin.source.preloaded.topic.known())
+    add_processing_time(
+        *group,
+        {origin.source.producer, member, 1, origin.partition, origin.number, origin.offset, kStart + origin.sent, now},
+        is_forwarded ? &origin.lineage : nullptr, first);
   if (record.key && !is_in_order) check_key_order(*group, member, origin, *record.key, now);
   if (!deleted && is_overtaken(*group, origin, record.key, origin.partition == input.partition))
     acted(member, WorkAct::overtaken, record, now, event);

@@ -33,11 +33,11 @@ Instant LateSends::stored_due_time(std::int64_t index, Instant sent) const {
   return index < range->first || copies_.contains(index) ? sent : std::min(sent, range->due_time(index));
 }
 
-void LateSends::add_waits(const RecordRun& run, Instant done, LatencyHistogram& waits) const {
+void LateSends::add_waits(const RecordRun& run, Instant done, LatencyHistogram& waits, Duration spacing) const {
   const std::int32_t last = run.count - 1;
-  const Instant due = due_time(run.first, run.handed_over);
-  const Duration span = std::max(Duration{}, due_time(run.first + last, run.timestamp(last)) - due);
-  waits.add_run(done - due, span / std::max(1, last), run.count);
+  const Duration of_first = done - due_time(run.first, run.handed_over);
+  const Duration of_last = done + spacing * last - due_time(run.first + last, run.timestamp(last));
+  waits.add_run(std::max(of_first, of_last), std::chrono::abs(of_first - of_last) / std::max(1, last), run.count);
 }
 
 void LateSends::add_serializer_wait(std::int64_t index, Instant called, Instant serialized) {

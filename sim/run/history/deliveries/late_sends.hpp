@@ -28,8 +28,11 @@ class LateSends {
   Instant due_time(std::int64_t index, Instant sent) const {
     return ranges_.empty() || index >= ranges_.back().end ? sent : stored_due_time(index, sent);
   }
-  /// Adds the times from the due time until `done`. They are spread evenly between the first record and the last.
-  void add_waits(const RecordRun& run, Instant done, LatencyHistogram& waits) const;
+  /// Adds the times from the due time until `done`, which is `spacing` later for each further record. They are spread
+  /// evenly between the first record and the last.
+  void add_waits(const RecordRun& run, Instant done, LatencyHistogram& waits, Duration spacing = {}) const;
+  /// Whether some record has waited noticeably before its send().
+  bool has_late_records() const { return longest_ >= kPrecision; }
 
   void note_overdue(Duration time) { longest_ = std::max(longest_, time); }
   /// The longest time by which a call of send() was overdue.

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "core/base/ids.hpp"
 #include "core/base/small_vector.hpp"
 #include "core/protocol/record_run.hpp"
 #include "sim/run/net/topology.hpp"
@@ -29,6 +30,10 @@ constexpr IdScheme id_scheme(RecordId id) { return static_cast<IdScheme>(id >> (
 constexpr HostIndex id_producer(RecordId id) {
   return static_cast<HostIndex>((id >> kIdCountBits) & ((RecordId{1} << kIdSourceBits) - 1));
 }
+/// The partition within which an id of a record of `tp` is unique. An id with IdScheme::number has none.
+inline TopicPartition id_partition(TopicPartition tp, RecordId id) {
+  return id_scheme(id) == IdScheme::number ? TopicPartition{} : tp;
+}
 /// The id of a preloaded record. All of them have leader epoch 0.
 constexpr RecordId preloaded_id(std::int64_t offset) { return record_id(IdScheme::offset, 1, offset); }
 /// The lowest id with the same scheme and source.
@@ -52,5 +57,14 @@ struct RecordSpan {
   }
 };
 using RecordSpans = SmallVector<RecordSpan, 1>;
+
+/// Calls visit(id, number) with the id of each record and its index at its producer. The span must have `runs`.
+template <class Visit>
+void each_numbered(const RecordSpan& span, Visit&& visit) {
+  RecordId id = span.id;
+  each_part(*span.runs, span.skip, span.count, [&](const RecordRun& run) {
+    for (std::int32_t i = 0; i < run.count; ++i) visit(id++, run.first + i);
+  });
+}
 
 }  // namespace kafkasim::sim

@@ -12,7 +12,14 @@ TimedRecords TimedRecords::record(std::int32_t index) const {
   return single;
 }
 
-void RecordLatency::add(const TimedRecords& records, bool keeps_times) {
+void TimedRecords::add_waits(const LateSends& late, LatencyHistogram& waits) const {
+  late.add_waits({.first = number, .count = count, .handed_over = sent, .spacing = send_spacing}, reached, waits,
+                 spacing);
+}
+
+void RecordLatency::add(const TimedRecords& records, const LateSends& late, bool keeps_times) {
+  if (!from_due_ && late.has_late_records()) from_due_ = histogram_;
+  if (from_due_) records.add_waits(late, *from_due_);
   const Duration growth = records.spacing - records.send_spacing;
   const std::int32_t slowest_index = growth > Duration{} ? records.count - 1 : 0;
   const Duration longest = records.latency() + growth * slowest_index;
@@ -25,12 +32,14 @@ void RecordLatency::add(const TimedRecords& records, bool keeps_times) {
     peaks_.push_back(records.record(slowest_index));
 }
 
+[[gnu::cold]] void RecordLatency::add_copies(const LatencyHistogram& sample, std::int64_t count) {
+  histogram_.add_copies(sample, count);
+  if (from_due_) from_due_->add_copies(sample, count);
+}
+
 [[gnu::cold]] LatencyHistogram RecordLatency::within(Instant from, Instant to) const {
   LatencyHistogram latencies;
-  for (const TimedRecords& records : times_)
-    for (std::int32_t i = 0; i < records.count && records.reached <= to; ++i)
-      if (const TimedRecords single = records.record(i); from <= single.reached && single.reached <= to)
-        latencies.add(single.latency());
+  each_within(from, to, [&latencies](const TimedRecords& record) { latencies.add(record.latency()); });
   return latencies;
 }
 

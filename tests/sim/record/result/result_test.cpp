@@ -85,7 +85,7 @@ TEST_CASE("the result document, whole", "[report]") {
     }
   },
   "delivery": {
-    "billing": {"delivered": 55996, "processed": 55996, "redelivered": 0, "out_of_key_order": null, "skipped": 0, "out_of_order": 0, "unread": 0, "delivered_and_lost": 0, "once": 0, "twice": 0, "waiting": 0, "not_meant": 0, "missing": 0, "missing_failed": 0, "missing_aborted": 0, "missing_lost": 0, "missing_before_start": 0, "missing_deleted": 0, "missing_skipped": 0, "missing_dropped": 0, "missing_archived": 0, "missing_forwarded": 0, "missing_deduplicated": 0, "missing_given_up": 0, "missing_dead_lettered": 0}
+    "billing": {"delivered": 55996, "processed": 55996, "redelivered": 0, "out_of_key_order": null, "skipped": 0, "out_of_order": 0, "unread": 0, "delivered_and_lost": 0, "once": 0, "twice": 0, "waiting": 0, "not_meant": 0, "missing": 0, "missing_failed": 0, "missing_aborted": 0, "missing_lost": 0, "missing_before_start": 0, "missing_deleted": 0, "missing_skipped": 0, "missing_dropped": 0, "missing_archived": 0, "missing_forwarded": 0, "missing_dead_letter_lost": 0, "missing_deduplicated": 0, "missing_given_up": 0, "missing_dead_lettered": 0}
   },
   "latency": {
     "produce": {

@@ -74,6 +74,7 @@ const std::vector<std::string> kLines = {
     "callbacks(billing/1, revoked) == 0", "callbacks(billing/1, assigned) == 1", "callbacks(billing/1, lost) == 0",
     "rebalances(billing) == 0", "reason(billing, 2) == join", "moved(billing, 2) == 0", "rebalance_pause(billing) < 1s",
     "first_delivery(billing, max) < 1s", "time_to_processed(billing, p50) < 1s", "out_of_key_order(billing) == 0",
+    "time_from_first_send(billing, p50) < 1s",
     "rebalance_pause(billing) < 1s", "rebalance_pause(billing, orders-0) < 1s",
     "rebalance_pause(billing, orders-0, 2) < 1s", "paused_partition_seconds(billing) < 1s",
     "pause_part(billing, join) < 1s", "pause_part(billing, catch_up, orders-0) < 1s",

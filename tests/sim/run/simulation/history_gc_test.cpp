@@ -165,6 +165,16 @@ pipelines:
        consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
 consumers: { h: { topics: [out], deduplicate: id, config: { auto.offset.reset: earliest } } }
 timeline: [{ at: 31s, crash: g, for: 3s }, { at: 71s, crash: h/1, for: 3s }])"},
+      {"repeated outputs that pass a second pipeline", R"(
+topics: { t: { partitions: 2 }, half: { partitions: 2 }, out: { partitions: 2 } }
+pipelines:
+  g: { from: [t], to: half, process: 20ms, delivery: at_least_once,
+       consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
+  second: { from: [half], to: out, consumer.config: { auto.offset.reset: earliest } }
+consumers:
+  h: { topics: [out], deduplicate: id, config: { auto.offset.reset: earliest } }
+  i: { topics: [out], config: { auto.offset.reset: earliest } }
+timeline: [{ at: 30s, slow: g, process: 1s, for: 8s }, { at: 37s, crash: g, for: 3s }])"},
       {"a state store that is restored", R"(
 topics: { t: { partitions: 2 }, out: { partitions: 2 },
           g-changelog: { partitions: 2, config: { cleanup.policy: compact, segment.ms: 5000 } } }
