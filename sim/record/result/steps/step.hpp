@@ -14,6 +14,7 @@
 #include "sim/common/text/message.hpp"
 #include "sim/record/facts/impairment.hpp"
 #include "sim/record/facts/waits.hpp"
+#include "sim/record/result/cause.hpp"
 
 namespace kafkasim::sim {
 
@@ -31,7 +32,6 @@ Duration shared_time(Span a, Span b);
 /// What a step states. The names are part of the JSON output.
 enum class StepKind : std::uint8_t {
 #define KAFKASIM_STEP(name) name,
-#include "sim/record/result/cause.hpp"
 #include "sim/record/result/steps/step_kinds.inc"
 #undef KAFKASIM_STEP
 };
