@@ -21,13 +21,14 @@ struct RateUnit {
   double seconds;
 };
 constexpr RateUnit kRateUnits[] = {{"/s", 1}, {"/min", 60}, {"/h", 3600}};
+constexpr double kLowestStepRate = 0.001;  // a scenario has no rate of 0
 
 double load_seconds(Duration time) { return std::chrono::duration<double>{time}.count(); }
 Duration load_time(double seconds) { return std::llround(seconds * 1000) * 1ms; }
 
 // It keeps three digits of a low rate.
 std::string rate_in_unit(double per_second, RateUnit unit) {
-  const double rate = per_second * unit.seconds;
+  const double rate = std::max(per_second, kLowestStepRate) * unit.seconds;
   const double scale = rate >= 100 ? 1 : rate >= 10 ? 10 : rate >= 1 ? 100 : 1000;
   const std::string number = seconds_node(load_time(std::round(rate * scale) / scale)).text;
   return number.substr(0, number.size() - 1) + unit.suffix;
@@ -141,7 +142,7 @@ class TrafficWriter {
       ProducerSpec& producer = traffic_.producers[producers[i]];
       const std::string name = without_instance(producer.name);
       const RateUnit unit = unit_of_steps(written(name, "rate"));
-      const double per_second = std::max(peak.rates[i], 0.001);
+      const double per_second = std::max(peak.rates[i], kLowestStepRate);
       const std::string rate = rate_in_unit(per_second, unit);
       producer.rate = {
           .kind = RateSpec::Kind::even, .per_second = {std::llround(per_second * 1000), 1000}, .steps = {}};

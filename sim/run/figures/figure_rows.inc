@@ -369,7 +369,7 @@ KAFKASIM_FIGURE(recovery, lag, time, kRecovering, "recovery time",
   "traffic continues until then.",
   .presence = fixed, .harm = wait, .why = Kind::outage, .problem = Listing::none)
 KAFKASIM_FIGURE(step_recovery, lag, time, kRecovering, "recovery time, longest step",
-  "As `recovery`, but the time starts again at each step of the faults before which the client had caught up. A step is "
+  "As `recovery`, but a wait that follows a recovery counts from the latest step of the faults. A step is "
   "the begin or the end of a fault, or the next stop in a rolling restart.",
   .presence = detail, .why = Kind::outage)
 

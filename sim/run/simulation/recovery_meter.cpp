@@ -227,8 +227,7 @@ void RecoveryMeter::follow_age(const World& world, Instant now, Client& client) 
   if (was_above && !client.is_above) client.fell_at = now;
   if (fault_ == kNever) return;
   if (client.is_above && !was_above) {
-    const Instant step = latest_step(world, now);
-    if (step > client.fell_at) client.step = std::min(step, client.oldest);
+    client.step = std::min(latest_step(world, now), client.oldest);
     // A record that already waited when the age fell below the limit continues that wait.
     if (client.last_wait.to == kNever || client.oldest > client.last_wait.to)
       client.last_wait = {.from = client.oldest, .caught_up = client.last_wait.to};

@@ -108,10 +108,13 @@ def test_a_rare_failure_of_a_record_is_found(folder):
     (["shop.rate=" + steps(("22h", "2/s"), ("2h", "20/s"))], {"shop": "20/s"}, False),
     (["shop.rate=" + steps(("1h", "60/min"), ("5min", "600/min"), ("1h", "60/min"))], {"shop": "600/min"}, False),
     (["shop.rate=" + steps(("1h", "5/s"), ("20s", "50/s"), ("1h", "5/s"))], {"shop": "5/s"}, True),
-    (["shop.rate=" + steps(("1h", "0/s..24/s"), ("1h", "24/s..0/s"))], {"shop": "23/s"}, False),
+    (["shop.rate=" + steps(("1h", "1/s..25/s"), ("1h", "25/s..1/s"))], {"shop": "24/s"}, False),
     (["shop.rate=" + steps(("1h", "10/s"), ("1h", "6/s")),
       "producers.till={ topic: orders, rate: " + steps(("1h", "1/s"), ("1h", "8/s")) + " }"],
      {"shop": "6/s", "till": "8/s"}, False),
+    (["shop.rate=" + steps(("1h", "10/s")),
+      "producers.till={ topic: orders, rate: " + steps(("2h", "1/s"), ("10s", "40/s")) + " }"],
+     {"shop": "10/s", "till": "1/s"}, True),
     (["shop.rate=on_off(12/s, 2h, 22h)"], {"shop": "12/s"}, False),
 ])
 def test_steps_are_reviewed_at_the_highest_load_that_lasts(folder, sets, rates, has_burst):
