@@ -181,7 +181,7 @@ consumers: { g: { topics: [t], process: 2ms, on.failure: { fail: 30%%, then: dea
 """
     for min_isr, status in (1, 1), (2, 0):
         design.write_text(text % min_isr)
-        done = subprocess.run(["kafkasim", "review", design, "--seeds", "1"], capture_output=True, text=True)
+        done = subprocess.run(["kafkasim", "review", design, "--seeds", "2"], capture_output=True, text=True)
         assert done.returncode == status, done.stdout + done.stderr
 
 

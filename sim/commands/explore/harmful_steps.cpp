@@ -70,11 +70,12 @@ std::vector<HarmfulStep> steps_of_round(Simulation& run, const Scenario& scenari
 
 }  // namespace
 
-std::vector<HarmfulStep> harmful_steps(const Scenario& scenario, const RoundChoice& choice,
-                                       const WithHeldRecord& with_held) {
+std::optional<std::vector<HarmfulStep>> harmful_steps(const Scenario& scenario, const RoundChoice& choice,
+                                                      const WithHeldRecord& with_held) {
   const std::shared_ptr<const Scenario> prefix = with_crash_at(scenario, kAfterTheRun);
-  const std::optional<WorkRound> round = typical_round(prefix, choice);
-  if (!round) return {};
+  std::optional<WorkRound> round = typical_round(prefix, choice);
+  if (!round) round = typical_round(prefix, {choice.worker, choice.member});
+  if (!round) return std::nullopt;
   Simulation run{prefix};
   run.leave_out_latency_parts();
   const bool can_cover = commits_in_background(run.view().consumer_driver(round->member)->member);

@@ -19,8 +19,8 @@ struct HarmfulStep {
 };
 
 /// The last entry of the scenario, and of those from `with_held`, is a crash of the member of `choice`. Each kind of
-/// harm is in one of the steps.
-std::vector<HarmfulStep> harmful_steps(const Scenario& scenario, const RoundChoice& choice,
-                                       const WithHeldRecord& with_held);
+/// harm is in one of the steps. Returns nothing if the member finishes no round.
+std::optional<std::vector<HarmfulStep>> harmful_steps(const Scenario& scenario, const RoundChoice& choice,
+                                                      const WithHeldRecord& with_held);
 
 }  // namespace kafkasim::sim

@@ -2,11 +2,11 @@
 # for changes that meet the goals.
 kafkasim_module(review
   DEPENDS judge explore
-  SOURCES baseline.cpp commit_exceptions.cpp design.cpp design_text.cpp fault_plan.cpp fix_candidates.cpp
-    fix_report.cpp fix_search.cpp
-    goal_conditions.cpp peak_load.cpp record_flow.cpp record_harms.cpp review.cpp review_cells.cpp review_faults.cpp
-    review_goals.cpp review_json.cpp review_markdown.cpp review_text.cpp reviewed_run.cpp row_runner.cpp
-    steady_traffic.cpp target_choice.cpp work_observer.cpp zone_outage.cpp)
+  SOURCES baseline.cpp commit_exceptions.cpp design.cpp fault_plan.cpp fix_candidates.cpp fix_report.cpp fix_search.cpp
+    goal_conditions.cpp peak_load.cpp record_flow.cpp record_harms.cpp review.cpp review_faults.cpp review_goals.cpp
+    reviewed_run.cpp row_runner.cpp steady_traffic.cpp target_choice.cpp work_observer.cpp zone_outage.cpp
+    output/design_text.cpp output/review_cells.cpp output/review_json.cpp output/review_markdown.cpp
+    output/review_text.cpp)
 
 # The playground has no files, so the standard faults are a part of the program.
 set(faults ${PROJECT_SOURCE_DIR}/scenarios/standard-faults.yml)

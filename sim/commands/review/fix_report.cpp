@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/commands/review/output/review_cells.hpp"
 #include "sim/commands/review/record_harms.hpp"
-#include "sim/commands/review/review_cells.hpp"
 #include "sim/run/figures/figure_comparison.hpp"
 
 namespace kafkasim::sim {

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <iterator>
+#include <numeric>
 #include <optional>
 #include <set>
 
@@ -173,13 +174,24 @@ LoadProfile excerpt(const LoadProfile& profile, TimeSpan span) {
 
 }  // namespace
 
-PeakLoad peak_load(std::span<const LoadProfile> profiles) {
+PeakLoad peak_load(std::span<const LoadProfile> profiles, const std::set<std::set<std::size_t>>& readers) {
   INVARIANT(!profiles.empty() && !profiles.front().empty(), "a load has steps");
   const LoadProfile sum = sum_of(profiles);
   PeakLoad peak{lasting_rates(profiles, sum), {}};
-  double level = 0;
-  for (const double rate : peak.rates) level += rate;
-  for (const TimeSpan span : worst_bursts(sum, level)) {
+  std::vector<TimeSpan> spans = worst_bursts(sum, std::accumulate(peak.rates.begin(), peak.rates.end(), 0.0));
+  for (const std::set<std::size_t>& reader : readers) {
+    std::vector<LoadProfile> own;
+    double level = 0;
+    for (const std::size_t i : reader) {
+      own.push_back(profiles[i]);
+      level += peak.rates[i];
+    }
+    for (const TimeSpan span : own.empty() ? std::vector<TimeSpan>{} : worst_bursts(sum_of(own), level)) {
+      const auto covers = [&](TimeSpan known) { return known.begin <= span.begin && span.end <= known.end; };
+      if (std::none_of(spans.begin(), spans.end(), covers)) spans.push_back(span);
+    }
+  }
+  for (const TimeSpan span : spans) {
     std::vector<LoadProfile>& burst = peak.bursts.emplace_back();
     for (const LoadProfile& profile : profiles) burst.push_back(excerpt(profile, span));
   }

@@ -2,6 +2,8 @@
 // it. Rates are in records per second, and times in seconds.
 #pragma once
 
+#include <cstddef>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -23,10 +25,13 @@ struct PeakLoad {
   /// For each profile, its rate when their sum is at its highest lasting level. A producer that is idle then gets a low
   /// rate, so that the faults meet its records.
   std::vector<double> rates;
-  /// The burst with the most records and the highest one. Each has a profile for each producer, which begins at 0.
+  /// The times in which the load is higher: the one with the most records and the highest one, for the sum and for each
+  /// reader. Each has a profile for each producer, which begins at 0.
   std::vector<std::vector<LoadProfile>> bursts;
 };
 
-PeakLoad peak_load(std::span<const LoadProfile> profiles);
+/// Each set of `readers` has the indices of the profiles whose records one group gets. Its own peak can come at another
+/// time than that of the sum.
+PeakLoad peak_load(std::span<const LoadProfile> profiles, const std::set<std::set<std::size_t>>& readers);
 
 }  // namespace kafkasim::sim

@@ -78,14 +78,17 @@ std::string topics_phrase(std::vector<std::string> topics) {
   return (topics.size() == 1 ? "topic " : "the topics ") + joined(topics);
 }
 
-bool gets_keyed_records(const Scenario& scenario, const GroupSpec& group) {
-  std::set<std::string> keyed;
-  for (const ProducerSpec& producer : scenario.producers)
-    if (has_own_rate(producer) && producer.key.kind != KeySpec::Kind::none)
-      keyed.insert(producer.topics.begin(), producer.topics.end());
-  keyed = topics_downstream(scenario, std::move(keyed));
+bool reaches_group(const Scenario& scenario, const ProducerSpec& producer, const GroupSpec& group) {
+  const std::set<std::string> reached = topics_downstream(scenario, {producer.topics.begin(), producer.topics.end()});
   const std::set<std::string> read = topics_read_by(group);
-  return std::any_of(read.begin(), read.end(), [&](const std::string& topic) { return keyed.contains(topic); });
+  return std::any_of(read.begin(), read.end(), [&](const std::string& topic) { return reached.contains(topic); });
+}
+
+bool gets_keyed_records(const Scenario& scenario, const GroupSpec& group) {
+  return std::any_of(scenario.producers.begin(), scenario.producers.end(), [&](const ProducerSpec& producer) {
+    return has_own_rate(producer) && producer.key.kind != KeySpec::Kind::none &&
+           reaches_group(scenario, producer, group);
+  });
 }
 
 bool is_deduplicated(const Scenario& scenario, const std::string& topic) {

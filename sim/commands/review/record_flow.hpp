@@ -24,6 +24,8 @@ std::set<std::string> topics_written_by(const GroupSpec& group);
 /// Such as "topic audit" or "the topics a, b, c and 7 more".
 std::string topics_phrase(std::vector<std::string> topics);
 
+/// Whether the producer's records reach the group, at once or through other groups.
+bool reaches_group(const Scenario& scenario, const ProducerSpec& producer, const GroupSpec& group);
 /// Whether a producer gives keys to the records that reach this group.
 bool gets_keyed_records(const Scenario& scenario, const GroupSpec& group);
 

@@ -60,8 +60,8 @@ std::vector<ReviewFault> read_standard_faults() {
 // It stands after the other faults of the clients.
 void add_bursts(const Node& bursts, std::vector<ReviewFault>& faults) {
   const auto next = std::find_if(faults.begin(), faults.end(), [](const auto& fault) { return fault.is_double; });
-  ReviewFault fault{ReviewFault::Kind::standard, "burst", "The short peaks of the load", std::prev(next)->section,
-                    "short peaks of the load"};
+  ReviewFault fault{ReviewFault::Kind::standard, "burst", "The other peaks of the load", std::prev(next)->section,
+                    "other peaks of the load"};
   fault.timeline = bursts;
   faults.insert(next, std::move(fault));
 }

@@ -44,6 +44,7 @@ double traffic_factor(const ReviewedRun& run, const ReviewedRun& usual) {
 // `kept` gets the harms and the failed goals that only `other` has.
 void add_findings(const ReviewedRun& other, ReviewedRun& kept) {
   kept.harms.insert(kept.harms.end(), other.harms.begin(), other.harms.end());
+  kept.note_untested(other.plan.untested);
   for (FailedCondition failure : other.outcome.failures) {
     if (kept.fails(failure.goal)) continue;
     failure.measured += " That run has the timeline " + other.plan.timeline + ".";
@@ -82,8 +83,15 @@ class RowRunner {
     const FaultTargets chosen = choose_fault_targets(design_, fault_, cycle);
     CommitExceptions exceptions{design_};
     ReviewedRun run = run_plan(plan_fault(design_, fault_, baseline, chosen), exceptions.observer());
-    for (std::size_t i = 0; fault_.tries_each_step && run.was_run && i < chosen.targets.size(); ++i)
+    for (std::size_t i = 0; fault_.tries_each_step && run.was_run && i < chosen.targets.size(); ++i) {
       try_each_step(baseline, chosen, i, run);
+      FaultTargets changed = chosen;
+      for (const FaultTarget& other : chosen.other_members) {
+        if (other.work->owner != chosen.targets[i].work->owner) continue;
+        changed.targets[i] = other;
+        try_each_step(baseline, changed, i, run);
+      }
+    }
     if (run.outcome.failures.empty() && !request_.is_trial) try_uncaught(exceptions, run);
     return run;
   }
@@ -173,7 +181,7 @@ class RowRunner {
     own_start_ = std::move(start);
   }
 
-  std::vector<HarmfulStep> steps_of(const FaultTarget& target) const {
+  std::optional<std::vector<HarmfulStep>> steps_of(const FaultTarget& target) const {
     const auto load = [&](const std::optional<HeldRecord>& held) {
       Scenario scenario = load_plan(request_, plan_step_search(design_, fault_, target, held));
       scenario.seed = request_.seed;
@@ -198,7 +206,9 @@ class RowRunner {
 
   // A step with a harm that the row lacks gets a whole run. The row keeps the worst run, with the findings of all.
   void try_each_step(const Baseline& baseline, const FaultTargets& chosen, std::size_t target, ReviewedRun& run) const {
-    for (const HarmfulStep& step : steps_of(chosen.targets[target])) {
+    const std::optional<std::vector<HarmfulStep>> steps = steps_of(chosen.targets[target]);
+    if (!steps) return run.note_untested(chosen.targets[target].work->name + " finished no round of its work");
+    for (const HarmfulStep& step : *steps) {
       if (std::all_of(step.harms.begin(), step.harms.end(), [&](const auto& harm) { return is_shown(harm, run); }))
         continue;
       ReviewedRun other = run_plan(plan_step(design_, fault_, baseline, chosen, target, step));

@@ -136,7 +136,14 @@ class TrafficWriter {
     std::vector<LoadProfile> profiles;
     profiles.reserve(producers.size());
     for (const std::size_t producer : producers) profiles.push_back(profile_of(scenario_.producers[producer]));
-    const PeakLoad peak = peak_load(profiles);
+    std::set<std::set<std::size_t>> readers;
+    for (const GroupSpec& group : scenario_.consumers) {
+      std::set<std::size_t> inputs;
+      for (std::size_t i = 0; i < producers.size(); ++i)
+        if (reaches_group(scenario_, scenario_.producers[producers[i]], group)) inputs.insert(i);
+      readers.insert(std::move(inputs));
+    }
+    const PeakLoad peak = peak_load(profiles, readers);
     std::set<std::string> done;
     for (std::size_t i = 0; i < producers.size(); ++i) {
       ProducerSpec& producer = traffic_.producers[producers[i]];
@@ -149,7 +156,7 @@ class TrafficWriter {
       if (!done.insert(name).second) continue;
       change("producers." + name + ".rate=" + rate,
              "Producer " + name + " sends " + rate + ". Its steps are reviewed at the highest load that lasts" +
-                 (peak.bursts.empty() ? "." : ", and the row burst has the shorter peaks."));
+                 (peak.bursts.empty() ? "." : ", and the row burst has the other peaks."));
       double begin = 0;
       for (const std::vector<LoadProfile>& burst : peak.bursts) {
         for (const LoadStep& step : burst[i])

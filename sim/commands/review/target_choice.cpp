@@ -98,12 +98,14 @@ class TargetChooser {
 
   bool can_strike(const ObservedWork& partition) const { return !needs("replicas") || partition.replicas.size() > 1; }
 
-  // Whether the fault of `target` does the same to another partition while that has a record.
-  bool also_strikes(const ObservedWork& target, Instant begin, const ObservedWork& partition) const {
+  // Whether the fault of `target`, or of the zone, does the same to another partition while that has a record.
+  bool also_strikes(const ObservedWork& target, const std::string& zone, Instant begin,
+                    const ObservedWork& partition) const {
     const auto has_record = [&](Duration from, Duration to) {
       return partition.first_moment(begin + from).value_or(kNever) <= begin + to;
     };
-    if (!fault_.backlog) return machine_of(partition) == machine_of(target) && has_record({}, kShortestStrike);
+    if (!zone.empty()) return has_replica_in(work_, partition, zone) && has_record({}, kShortestStrike);
+    if (!fault_.backlog) return partition.broker == target.broker && has_record({}, kShortestStrike);
     // Its other replicas shut down too, so the target's leader becomes its last one.
     const bool has_one_replica_left = partition.replicas.contains(target.broker) &&
                                       std::includes(target.replicas.begin(), target.replicas.end(),
@@ -114,11 +116,12 @@ class TargetChooser {
                                                : has_record(end_of_backlog - kWriterBacklog / 2, end_of_backlog));
   }
 
-  std::set<std::string> topics_struck_with(const ObservedWork& target, std::size_t run) const {
-    std::set<std::string> topics{target.owner};
+  std::set<std::string> topics_struck_with(const ObservedWork& target, const std::string& zone, std::size_t run) const {
+    std::set<std::string> topics;
     const Instant begin = begin_for(target, run).value_or(kStart);
     for (const ObservedWork& partition : cycle_[run].work.partitions)
-      if (also_strikes(target, begin, partition)) topics.insert(partition.owner);
+      if (also_strikes(target, zone, begin, partition) || (zone.empty() && &partition == &target))
+        topics.insert(partition.owner);
     return topics;
   }
 
@@ -164,6 +167,20 @@ class TargetChooser {
     return best;
   }
 
+  // A zone that the design depends on may lead no partition. It is struck instead of the target's zone, unless the run
+  // is needed for the target's topic. A zone that has only voters leaves the other runs to the zones of the brokers.
+  std::string zone_to_strike(const ObservedWork& target, std::size_t run, const std::set<std::string>& struck) const {
+    if (fault_.meets != ReviewFault::Subject::rack) return "";
+    const std::set<std::string> critical = critical_zones(*design_.scenario, cycle_[run].work);
+    std::vector<std::string> zones;
+    for (const std::string& zone : critical) {
+      const bool is_due = !has_only_voters(work_, zone) || run + 1 == design_.seeds;
+      if (is_due && (struck.contains(target.owner) || has_replica_in(work_, target, zone) || run == 0))
+        zones.push_back(zone);
+    }
+    return zones.empty() ? target.rack : zones[run % zones.size()];
+  }
+
   Node zone_machines(const std::string& rack) {
     const ZoneOutage outage = zone_outage(design_.scenario->cluster, work_, rack, cycle_.size() - 1);
     chosen_.plan.assumption = outage.assumption;
@@ -177,13 +194,16 @@ class TargetChooser {
     Picks picks;
     std::set<std::string> struck;
     const ObservedWork* partition = nullptr;
+    std::string zone;
     for (std::size_t run = 0; run < cycle_.size(); ++run) {
       partition = pick_partition(run, picks, struck);
-      if (partition != nullptr) struck.merge(topics_struck_with(*partition, run));
+      if (partition == nullptr) continue;
+      zone = zone_to_strike(*partition, run, struck);
+      struck.merge(topics_struck_with(*partition, zone, run));
     }
     const std::optional<Instant> begin = partition ? begin_for(*partition, cycle_.size() - 1) : std::nullopt;
     if (!begin) return note_untested("no leader got a record");
-    chosen_.plan.struck_topics = topics_struck_with(*partition, cycle_.size() - 1);
+    chosen_.plan.struck_topics = topics_struck_with(*partition, zone, cycle_.size() - 1);
     for (const ObservedWork& other : work_.partitions)
       if (fault_.strikes_topics && !is_coordinator_topic(other.owner) && can_strike(other))
         chosen_.plan.topics.insert(other.owner);
@@ -192,19 +212,23 @@ class TargetChooser {
         is_coordinator_topic(partition->owner) ? partition->broker : "leader of " + partition->name;
     std::map<std::string, Node> words{{"$leader", scalar_node(leader)},
                                       {"$followers", scalar_node("followers of " + partition->name)}};
-    if (fault_.meets == ReviewFault::Subject::rack) words["$zone"] = zone_machines(partition->rack);
+    if (fault_.meets == ReviewFault::Subject::rack) words["$zone"] = zone_machines(zone);
     chosen_.targets.push_back({*begin, std::move(words), partition});
   }
 
   const ObservedWork* pick_instance(std::vector<ObservedWork> ObservedRun::*list, const std::string& client) const {
     Picks picks;
     const ObservedWork* best = nullptr;
-    const auto rank = [&](const ObservedWork& work) { return std::pair{picks[work.name], -work.records}; };
+    const auto rank = [&](const ObservedWork& work) {
+      return std::tuple{picks[std::to_string(work.application)] > 0, picks[work.name], -work.records};
+    };
     for (std::size_t run = 0; run < cycle_.size(); ++run) {
       best = nullptr;
       for (const ObservedWork& work : cycle_[run].work.*list)
         if (work.owner == client && begin_for(work, run) && (best == nullptr || rank(work) < rank(*best))) best = &work;
-      if (best != nullptr) ++picks[best->name];
+      if (best == nullptr) continue;
+      ++picks[best->name];
+      ++picks[std::to_string(best->application)];
     }
     return best;
   }
@@ -224,6 +248,12 @@ class TargetChooser {
                          {"$member", scalar_node(member->name)},
                          {"$slow_process", seconds_node(member->process * 10)},
                          {"$stalled_process", seconds_node(std::max<Duration>(1s, member->process * 2))}});
+    std::set<int> applications{member->application};
+    for (const ObservedWork& other : work_.members) {
+      const std::optional<Instant> begin = other.owner == group ? begin_for(other, cycle_.size() - 1) : std::nullopt;
+      if (begin && applications.insert(other.application).second)
+        chosen_.other_members.push_back({*begin, {{"$member", scalar_node(other.name)}}, &other});
+    }
   }
 
   void add_producers() {

@@ -21,6 +21,8 @@ struct FaultTarget {
 struct FaultTargets {
   std::vector<FaultTarget> targets{};  // one, or one for each group or producer
   FaultPlan plan{};                    // without its sets and its timeline
+  /// One member for each further kind of application in the groups of the targets.
+  std::vector<FaultTarget> other_members{};
 };
 
 /// `cycle` has the baselines from the first seed of the cycle to the seed of this run.

@@ -1,6 +1,7 @@
 #include "sim/commands/review/work_observer.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "sim/run/history/history.hpp"
@@ -21,6 +22,17 @@ Duration mean_duration(const Distribution& distribution) {
   Duration sum{};
   for (std::uint64_t i = 0; i < kQuantiles; ++i) sum += distribution.draw_duration(i * kStep + kStep / 2);
   return sum / static_cast<std::int64_t>(kQuantiles);
+}
+
+int application_of(const GroupSpec& group, const MemberSpec& member) {
+  const auto behaviour = [](const MemberSpec& one) {
+    return std::tie(one.topics, one.commit, one.workers, one.failure, one.deduplicate, one.pipeline,
+                    one.config.client.kind, one.config.enable_auto_commit,
+                    one.config.librdkafka.enable_auto_offset_store);
+  };
+  for (const MemberSpec& other : group.members)
+    if (behaviour(other) == behaviour(member)) return other.number;
+  return member.number;
 }
 
 }  // namespace
@@ -106,6 +118,7 @@ void WorkObserver::poll_returned(const World& world, HostIndex who, const PollRe
   if (work.name.empty()) {
     work = {view.host(who).name, without_instance(view.host(who).name)};
     work.process = mean_duration(driver->process);
+    work.application = application_of(view.scenario().consumers[driver->group], driver->member);
   }
   std::int64_t records = 0;
   for (const PolledRecords& range : returned.records) records += range.count;

@@ -25,6 +25,7 @@ struct ObservedWork {
   std::set<std::string> replicas{};  // the brokers
   // Of a member:
   Duration process{};  // the mean for each record
+  int application = 0;  // the number of its group's first member that reads, commits and fails in the same way
 
   std::optional<Instant> first_moment(Instant from) const;
 };

@@ -86,7 +86,21 @@ std::set<std::string> critical_zones(const Scenario& scenario, const ObservedRun
     for (const std::string& rack : racks)
       if (racks.size() - racks.count(rack) < needed) critical.insert(rack);
   }
+  critical.erase("");  // the machines without a rack
   return critical;
+}
+
+bool has_replica_in(const ObservedRun& work, const ObservedWork& partition, const std::string& zone) {
+  return std::any_of(work.machines.begin(), work.machines.end(), [&](const ObservedMachine& machine) {
+    return machine.rack == zone && partition.replicas.contains(machine.name);
+  });
+}
+
+bool has_only_voters(const ObservedRun& work, const std::string& zone) {
+  const auto is_other = [&](const ObservedMachine& machine) { return machine.rack == zone && !machine.is_voter; };
+  const auto has_replica = [&](const ObservedWork& partition) { return has_replica_in(work, partition, zone); };
+  return std::none_of(work.machines.begin(), work.machines.end(), is_other) &&
+         std::none_of(work.partitions.begin(), work.partitions.end(), has_replica);
 }
 
 std::vector<ConfigChange> quorum_changes(const ClusterSpec& cluster) {

@@ -22,6 +22,10 @@ ZoneOutage zone_outage(const ClusterSpec& cluster, const ObservedRun& work, cons
 /// The zones without which the quorum has no majority, a group has no member, or a partition has too few replicas.
 std::set<std::string> critical_zones(const Scenario& scenario, const ObservedRun& work);
 
+bool has_replica_in(const ObservedRun& work, const ObservedWork& partition, const std::string& zone);
+/// Whether the zone has neither a broker with records nor a member.
+bool has_only_voters(const ObservedRun& work, const std::string& zone);
+
 /// The changes with which the quorum would survive the loss of any zone. It is empty if the quorum does already.
 std::vector<ConfigChange> quorum_changes(const ClusterSpec& cluster);
 

@@ -33,6 +33,9 @@ std::vector<NodeId> admin_bootstrap(const World& world) {
   return nodes;
 }
 
+// The groups of a running system have read the earlier records. warm_up() restores their reset policies at time 0.
+bool skips_earlier_records(const World& world) { return world.scenario().is_running && world.now() < kStart; }
+
 Program make_consumer(World& world, Host& host) {
   const ConsumerDriver& driver = *View{world}.consumer_driver(host.index);
   const GroupSpec& group = world.scenario().consumers[driver.group];
@@ -40,8 +43,7 @@ Program make_consumer(World& world, Host& host) {
   const std::vector<NodeId> bootstrap = bootstrap_of(world, group.bootstrap);
   ConsumerConfig config = consumer_settings(host, driver.member);
   if (world.scenario().rules.simplified.every_poll_notifies) config.client.rules.poll_may_skip_notification = false;
-  // The group has read the earlier records. warm_up() restores the policy at time 0.
-  if (world.scenario().is_running && world.now() < kStart) config.auto_offset_reset = OffsetReset::latest;
+  if (skips_earlier_records(world)) config.auto_offset_reset = OffsetReset::latest;
   if (!group.assign.empty()) {
     std::vector<TopicPartition> partitions;
     for (const AssignedPartition& assigned : group.assign)
@@ -117,8 +119,11 @@ Program make_program(World& world, Host& host, bool formed) {
       if (cluster.zookeeper > 0) broker.use_zookeeper(zookeeper_ids(cluster));
       broker.set_recovery_time(time_of(scanned, cluster.host.recovery_bytes));
       broker.set_partition_costs(cluster.host.partition);
-      for (const GroupSpec& group : world.scenario().consumers)
-        if (group.share()) broker.set_share_group_config(View{world}.group(group.name), group.prototype.share_group);
+      for (const GroupSpec& group : world.scenario().consumers) {
+        ShareGroupConfig shares = group.prototype.share_group;
+        if (skips_earlier_records(world)) shares.auto_offset_reset = ShareOffsetReset::latest;
+        if (group.share()) broker.set_share_group_config(View{world}.group(group.name), shares);
+      }
       return broker;
     }
     case Role::controller:

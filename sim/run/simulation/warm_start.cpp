@@ -112,6 +112,10 @@ void restore_offset_resets(World& world) {
   for (const ConsumerDriver& driver : world.consumers)
     if (auto* consumer = get_if<core::Consumer>(&world.hosts[driver.host].program))
       consumer->set_offset_reset(consumer_settings(world.hosts[driver.host], driver.member).auto_offset_reset);
+  for (Host& host : world.hosts)
+    for (const GroupSpec& group : world.scenario().consumers)
+      if (auto* broker = get_if<core::Broker>(&host.program); broker != nullptr && group.share())
+        broker->set_share_group_config(View{world}.group(group.name), group.prototype.share_group);
 }
 
 void clear_counters(World& world) {

@@ -82,20 +82,15 @@ void check_warm_start(const SectionReader& top, const Scenario& scenario) {
                                     "key, or write 'start: running' if the groups have read them already");
 }
 
-// The clients of a running system have started long ago. A share group has its start offsets already.
+// The clients of a running system have started long ago.
 void start_clients_early(Scenario& scenario) {
   if (!scenario.is_running) return;
   for (ProducerSpec& producer : scenario.producers) {
     producer.start = {};
     producer.has_start = false;
   }
-  for (GroupSpec& group : scenario.consumers) {
-    group.prototype.share_group.auto_offset_reset = ShareOffsetReset::latest;
-    for (MemberSpec& member : group.members) {
-      member.start.reset();
-      member.share_group.auto_offset_reset = ShareOffsetReset::latest;
-    }
-  }
+  for (GroupSpec& group : scenario.consumers)
+    for (MemberSpec& member : group.members) member.start.reset();
 }
 
 /// Of a scenario that has nothing beside Kafka.

@@ -46,7 +46,7 @@ def test_a_goal_that_no_row_checks_is_not_tested(folder):
     ("{ Kept: 1ms > outage(shop) }", False),
     ("{ missing: outage(shop) < 1ms }", True),
 ])
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(3)
 def test_a_double_fault_gets_the_conditions_on_records(folder, goals, is_judged):
     review = folder.review("orders.min.insync.replicas=1", text=with_goals(goals), only=["last-copy"],
                            more=["--seeds", "1"])
@@ -89,7 +89,7 @@ def test_a_topic_without_records_is_not_tested_unless_nothing_is_meant_for_it(fo
     ["topics.mid=" + SAFE_TOPIC, PIPELINE.replace("to: out", "to: mid"),
      "pipelines.last={ from: mid, to: out, process: 5ms }"],
 ])
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(3)
 def test_a_weak_topic_behind_a_safe_one_loses_records(folder, sets):
     assert "missing" in failed_goals(rows(folder.review("topics.out={}", *sets, only=["last-copy"]))["last-copy"])
     repaired = folder.review("topics.out=" + SAFE_TOPIC, *sets, only=["last-copy"])
@@ -117,6 +117,7 @@ def test_a_rare_failure_of_a_record_is_found(folder):
      {"shop": "10/s", "till": "1/s"}, True),
     (["shop.rate=on_off(12/s, 2h, 22h)"], {"shop": "12/s"}, False),
 ])
+@pytest.mark.sampled(3)
 def test_steps_are_reviewed_at_the_highest_load_that_lasts(folder, sets, rates, has_burst):
     review = folder.review(*sets, only=[], more=["--seeds", "1"])
     assumptions = review["designs"][0]["assumptions"]
@@ -130,6 +131,20 @@ def test_a_burst_is_replayed(folder, peak, verdict):
     assert rows(folder.review("shop.rate=" + rate, only=[], more=["--seeds", "1"]))["burst"]["verdict"] == verdict
 
 
+def test_the_peak_of_one_group_is_replayed_if_the_sum_peaks_at_another_time(folder):
+    sets = ["shop.rate=" + steps(("10min", "4/s"), ("10min", "1/s")), "topics.night=" + SAFE_TOPIC,
+            "producers.job={ topic: night, rate: " + steps(("10min", "1/min"), ("6min", "2/s")) + " }",
+            "consumers.billing.topics=[orders, night]", "consumers.batch={ topics: [night], process: 1s }"]
+    assert failed_goals(rows(folder.review(*sets, only=[], more=["--seeds", "1"]))["burst"]) == {"recovery"}
+
+
+@pytest.mark.parametrize("racks", ["[a, a, b]", "[b, b, a]"])
+def test_the_zone_with_the_majority_is_struck_without_a_leader(folder, racks):
+    sets = [ZONES, "controllers=3", f"cluster.controllers.rack={racks}", "partitions=1", "consumers=null"]
+    for run in rows(folder.review(*sets, only=["zone"]))["zone"]["runs"]:
+        assert {"controller 101", "controller 102"} <= set(yaml.safe_load(run["timeline"])[0]["power_loss"])
+
+
 @pytest.mark.parametrize(("sets", "verdict", "is_assumed"), [
     ([ZONES], "fail", True),
     ([ZONES, "controllers=3"], "pass", True),
@@ -139,7 +154,7 @@ def test_a_burst_is_replayed(folder, peak, verdict):
     ([ZONES, "kafka=3.9", "cluster.zookeeper=1"], "fail", True),
     ([ZONES, "kafka=3.9", "cluster.zookeeper=3"], "pass", True),
 ])
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(3)
 def test_each_run_of_the_zone_takes_the_most_controllers(folder, sets, verdict, is_assumed):
     row = rows(folder.review(*sets, "consumers=null", "shop.request.timeout.ms=10000", only=["zone"]))["zone"]
     assert [bool(run["failures"]) for run in row["runs"]] == [verdict == "fail"] * 3
@@ -150,7 +165,7 @@ def test_each_run_of_the_zone_takes_the_most_controllers(folder, sets, verdict, 
     ([ZONES], "controllers"),
     (["cluster.racks=[a, b]", "brokers=4", "replication.factor=4", "controllers=3"], "controllers.rack"),
 ])
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(3)
 def test_the_fix_of_a_lost_majority_is_a_quorum_in_three_zones(folder, sets, key):
     fix = folder.review(*sets, "consumers=null", "shop.request.timeout.ms=10000", only=["zone"], more=["--fix"])["fix"]
     assert fix["verdict"] == "pass"
@@ -181,7 +196,7 @@ STEPS = [
 
 
 @pytest.mark.parametrize(("sets", "harm"), STEPS)
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(3)
 def test_each_run_of_a_member_crash_finds_the_harmful_step(folder, sets, harm):
     text = with_goals(f"{{ Once: {{ member-crash: {harm}(billing) == 0 }} }}")
     row = rows(folder.review(*sets, text=text, only=["member-crash"], more=["--seeds", "4..6"]))["member-crash"]
@@ -191,7 +206,7 @@ def test_each_run_of_a_member_crash_finds_the_harmful_step(folder, sets, harm):
 
 
 @pytest.mark.parametrize(("sets", "harm"), STEPS)
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(3)
 def test_explore_finds_the_harmful_step_and_its_file_repeats_it(folder, sets, harm):
     done = folder.run("explore", "s.yaml", "--crash", "billing", "--json", *options([*sets, "start=warm", "duration=3s"]))
     points = json.loads(done.stdout)["explorations"][0]["points"]
@@ -211,7 +226,29 @@ def test_each_group_has_its_own_step(folder):
     assert failed_goals(row) == {"missing", "Once"}
 
 
+def test_each_application_of_a_group_has_its_own_step(folder):
+    sets = ["topics.rare=" + SAFE_TOPIC, "producers.log={ topic: rare, rate: 1/s }", "consumers.billing.group=all",
+            "consumers.mail={ group: all, topics: [rare], process: 1ms, commit: before }"]
+    row = rows(folder.review(*sets, only=["member-crash"], more=["--seeds", "1"]))["member-crash"]
+    assert "missing" in failed_goals(row)
+
+
 # --- The system runs already
+
+
+def test_a_running_share_group_keeps_its_reset_policy(folder):
+    text = """\
+name: A partition is added
+start: running
+duration: 20s
+topics: { jobs: { preload: { records: 100 } } }
+producers: { app: { topic: jobs, rate: 20/s, key: uniform(100), config: { metadata.max.age.ms: 1000 } } }
+consumers: { pool: { topics: [jobs], share: true, process: 1ms, config: { share.auto.offset.reset: earliest } } }
+timeline: [{ at: 3s, add_partitions: jobs, to: 4 }]
+expect: [processed(pool) == acked(app)]
+"""
+    done = folder.run("run", "s.yaml", "--quiet", text=text)
+    assert done.returncode == 0, done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("sets", [
@@ -225,7 +262,7 @@ def test_each_group_has_its_own_step(folder):
     ["cluster.network.clients=+10ms", "rate=100/s", "process=1ms", "producers.shop.transaction={ every: 100ms }",
      "producers.shop.config.transactional.id=tx", "isolation.level=read_committed"],
 ])
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(3)
 def test_the_start_and_the_end_cause_no_harm(folder, sets):
     found = rows(folder.review(*sets, only=["broker-freeze"]))
     assert [(found[name]["verdict"], found[name]["columns"]["harm"]) for name in ("none", "broker-freeze")] == [
@@ -284,7 +321,7 @@ def test_a_long_retry_delay_hides_no_outage(folder):
     (["consumers=null"], "{}", {"duplicates"}),
     (["consumers.billing={ topics: [out], deduplicate: id }", "topics.out=" + SAFE_TOPIC, PIPELINE], "{}", set()),
 ])
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(3)
 def test_duplicates_fail_unless_each_reader_skips_them(folder, sets, goals, failed):
     review = folder.review("shop.enable.idempotence=false", "shop.max.in.flight.requests.per.connection=1", *sets,
                            text=with_goals(goals), only=["dropped-acks"], more=["--seeds", "1"])
@@ -294,6 +331,7 @@ def test_duplicates_fail_unless_each_reader_skips_them(folder, sets, goals, fail
 
 @pytest.mark.parametrize("goal", ["recovery(billing) < 2min", "2min > recovery(billing)",
                                   '{ twice: "2min > recovery(billing)" }'])
+@pytest.mark.sampled(3)
 def test_an_own_recovery_goal_is_judged_per_step(folder, goal):
     text = with_goals(f"{{ recovery: {goal} }}")
     text += "  faults: { Twice: [{ freeze: billing, for: 5s }, { at: 150s, freeze: billing, for: 5s }] }\n"

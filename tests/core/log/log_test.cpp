@@ -365,7 +365,7 @@ TEST_CASE("a log is a value", "[log]") {
   CHECK_FALSE(one == two);
   int members = 0;
   one.each_field([&](const char*, const auto&) { ++members; });
-  CHECK(members == 16);
+  CHECK(members == 17);
 }
 
 }  // namespace log_log_test

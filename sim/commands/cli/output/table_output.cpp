@@ -2,7 +2,7 @@
 
 #include <ostream>
 
-#include "sim/commands/review/review_json.hpp"
+#include "sim/commands/review/output/review_json.hpp"
 #include "sim/commands/sweep/definition.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"

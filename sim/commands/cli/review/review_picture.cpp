@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/review/review_cells.hpp"
+#include "sim/commands/review/output/review_cells.hpp"
 #include "sim/common/util/output_error.hpp"
 
 namespace kafkasim::sim {

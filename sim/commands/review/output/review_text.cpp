@@ -1,4 +1,4 @@
-#include "sim/commands/review/review_text.hpp"
+#include "sim/commands/review/output/review_text.hpp"
 
 #include <algorithm>
 #include <set>
@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/commands/review/review_cells.hpp"
+#include "sim/commands/review/output/review_cells.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"

@@ -1,12 +1,12 @@
-#include "sim/commands/review/review_markdown.hpp"
+#include "sim/commands/review/output/review_markdown.hpp"
 
 #include <algorithm>
 #include <cctype>
 #include <utility>
 #include <vector>
 
-#include "sim/commands/review/design_text.hpp"
-#include "sim/commands/review/review_cells.hpp"
+#include "sim/commands/review/output/design_text.hpp"
+#include "sim/commands/review/output/review_cells.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/terminal/table_export.hpp"

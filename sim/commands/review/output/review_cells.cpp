@@ -1,4 +1,4 @@
-#include "sim/commands/review/review_cells.hpp"
+#include "sim/commands/review/output/review_cells.hpp"
 
 #include <algorithm>
 #include <set>

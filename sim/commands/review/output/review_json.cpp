@@ -1,8 +1,8 @@
-#include "sim/commands/review/review_json.hpp"
+#include "sim/commands/review/output/review_json.hpp"
 
 #include <algorithm>
 
-#include "sim/commands/review/review_cells.hpp"
+#include "sim/commands/review/output/review_cells.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 

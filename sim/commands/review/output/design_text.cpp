@@ -1,4 +1,4 @@
-#include "sim/commands/review/design_text.hpp"
+#include "sim/commands/review/output/design_text.hpp"
 
 #include <algorithm>
 #include <utility>
