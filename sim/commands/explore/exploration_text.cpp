@@ -38,10 +38,13 @@ struct Cell {
   std::size_t tried = 0;
   std::map<std::string, Range> harms;  // by label
 
+  // A reader that processes a duplicate output adds nothing to the table. The list of the crashes has it.
   void add(const CrashResult& crash, const Exploration& found) {
     ++tried;
+    const bool has_duplicates = crash.outcome.twice > found.baseline.twice;
     for (const RecordHarm& harm : crash.outcome.worse_than(found.baseline))
-      harms[harm_label(harm, found.worker)].add(harm.count);
+      if (!has_duplicates || harm.figure != Figure::processed_again || harm.client == found.worker)
+        harms[harm_label(harm, found.worker)].add(harm.count);
   }
   std::string text() const {
     if (tried == 0) return "";

@@ -78,9 +78,9 @@ set -g __kafkasim_metrics \
     read_from_disk reads_from reason rebalance_pause rebalances received recompressed records_lag recovering \
     redelivered refetched registered removed removing reordered replicas resent restore_time restored_records \
     restoring_tasks retried retries runs schema_version segments sent sent_on size skipped split_keys stable_lag \
-    start_offset state stored table target_assignment throttled throughput time_to_processed torn_transactions \
-    transaction_epoch transaction_state truncations unavailable unclean_elections under_min_isr under_replicated \
-    undercounted unnoticed unprocessed unread unreadable_offset values wiped_stores withheld
+    start_offset state stored table target_assignment throttled throughput time_from_first_send time_to_processed \
+    torn_transactions transaction_epoch transaction_state truncations unavailable unclean_elections under_min_isr \
+    under_replicated undercounted unnoticed unprocessed unread unreadable_offset values wiped_stores withheld
 set -g __kafkasim_plots \
     overview lag committed_lag partition_committed_lag end-to-end latency latency-cdf throughput offsets durability \
     acknowledged lost failed duplicated reordered delivery processed redelivered skipped effects availability \
