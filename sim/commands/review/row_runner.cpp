@@ -52,12 +52,12 @@ void add_findings(const ReviewedRun& other, ReviewedRun& kept) {
   }
 }
 
-bool has_worse_harm(const ReviewedRun& run, const ReviewedRun& other) {
+bool has_worse_harm(const ReviewedRun& candidate, const ReviewedRun& kept) {
   const auto rank = [](const ReviewedRun& ranked) {
     const ReviewedHarm* harm = worst_harm(ranked.harms);
     return std::tuple{ranked.first_failed_goal(), harm == nullptr, harm == nullptr ? HarmKind{} : harm->kind};
   };
-  return rank(run) < rank(other);
+  return rank(candidate) < rank(kept);
 }
 
 class RowRunner {

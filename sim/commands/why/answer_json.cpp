@@ -89,6 +89,16 @@ void write_figure(JsonWriter& json, const std::optional<FigureValue>& figure) {
        {"value", figure->amount == kNotRecovered ? JsonScalar{kNotRecoveredText} : JsonScalar{JsonText{number}}}});
 }
 
+static void write_late_wait(JsonWriter& json, const Answer& answer) {
+  if (answer.late_wait.empty()) return;
+  json.key("late_wait").list(answer.late_wait, [&](const Message& statement) {
+    json.begin_object(true);
+    json.field("text", statement.sentence());
+    write_message(json, "message", statement);
+    json.end_object();
+  });
+}
+
 std::string answer_json(const Answer& answer) {
   JsonWriter json;
   json.begin_object();
@@ -117,13 +127,7 @@ std::string answer_json(const Answer& answer) {
   });
   write_message(json, "absent", answer.absent_problem);
   if (answer.throughput) write_message(json, "throughput", answer.throughput);
-  if (!answer.late_wait.empty())
-    json.key("late_wait").list(answer.late_wait, [&](const Message& statement) {
-      json.begin_object(true);
-      json.field("text", statement.sentence());
-      write_message(json, "message", statement);
-      json.end_object();
-    });
+  write_late_wait(json, answer);
   json.field("explains", answer.share);
   json.key("story").begin_array();
   for (const StoryLine& line : answer.story) {

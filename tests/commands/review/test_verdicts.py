@@ -208,7 +208,8 @@ def test_each_run_of_a_member_crash_finds_the_harmful_step(folder, sets, harm):
 @pytest.mark.parametrize(("sets", "harm"), STEPS)
 @pytest.mark.sampled(3)
 def test_explore_finds_the_harmful_step_and_its_file_repeats_it(folder, sets, harm):
-    done = folder.run("explore", "s.yaml", "--crash", "billing", "--json", *options([*sets, "start=warm", "duration=3s"]))
+    short = options([*sets, "start=warm", "duration=3s"])
+    done = folder.run("explore", "s.yaml", "--crash", "billing", "--json", *short)
     points = json.loads(done.stdout)["explorations"][0]["points"]
     point = next(one for one in points if any(found["metric"] == harm for found in one["harms"]))
     assert folder.run("run", "s.yaml", "--quiet", text=point["file"]).returncode == 0
