@@ -38,7 +38,6 @@ void Producer::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
   const Disconnection lost = network_.on_disconnected(channel, refused, turn);
   on_lost(lost, turn);
   if (config_.refusals_use_retries && lost.reason == LossReason::refused) on_refused(lost.node, turn);
-  if (to_coordinator_ && to_coordinator_->node == lost.node) on_coordinator_lost(turn);
   pass(turn);
 }
 

@@ -27,6 +27,8 @@ void Producer::on_lost(const Disconnection& lost, Turn& turn) {
       complete(batch, reply, turn);
     }
   }
+  // A request that waits for this connection looks for its coordinator again (maybeSendAndPollTransactionalRequest).
+  if (to_coordinator_ && to_coordinator_->node == lost.node) on_coordinator_lost(turn);
   metadata_.on_disconnected(lost, turn);
   std::erase(refusing_, lost.node);
 }

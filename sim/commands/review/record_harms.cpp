@@ -39,7 +39,7 @@ std::int64_t unordered_by_design(const Scenario& scenario, std::span<const Figur
   return 0;
 }
 
-// Nobody processes a dead letter in the design, so only the other topics of the client count.
+// No group processes a dead letter in the design, so only the other topics of the client count.
 bool is_skipped_by_readers(const Scenario& scenario, const FigureValue& harm) {
   if (harm.figure != Figure::duplicated && harm.figure != Figure::twice) return false;
   std::set<std::string> topics;

@@ -25,10 +25,10 @@ Duration mean_duration(const Distribution& distribution) {
 }
 
 int application_of(const GroupSpec& group, const MemberSpec& member) {
-  const auto behaviour = [](const MemberSpec& one) {
-    return std::tie(one.topics, one.commit, one.workers, one.failure, one.deduplicate, one.pipeline,
-                    one.config.client.kind, one.config.enable_auto_commit,
-                    one.config.librdkafka.enable_auto_offset_store);
+  const auto behaviour = [](const MemberSpec& spec) {
+    return std::tie(spec.topics, spec.commit, spec.workers, spec.failure, spec.deduplicate, spec.pipeline,
+                    spec.config.client.kind, spec.config.enable_auto_commit,
+                    spec.config.librdkafka.enable_auto_offset_store);
   };
   for (const MemberSpec& other : group.members)
     if (behaviour(other) == behaviour(member)) return other.number;
