@@ -1,6 +1,8 @@
 #include "sim/scenario/import/guesses.hpp"
 
 #include <algorithm>
+#include <charconv>
+#include <cstdint>
 #include <map>
 #include <sstream>
 #include <utility>
@@ -39,11 +41,20 @@ ImportedSettings safe_producer_settings(Release release) {
 
 // One member can get the records of all producers, and commit after each record. It then processes about 250 records a
 // second. The total leaves it so much spare capacity that the backlog of a fault adds little to its recovery time.
-std::string example_rate(int instances) {
-  constexpr int kTotalPerSecond = 20;
-  instances = std::max(instances, 1);
-  if (instances <= kTotalPerSecond) return std::to_string(kTotalPerSecond / instances) + "/s";
-  return std::to_string(std::max(1, 60 * kTotalPerSecond / instances)) + "/min";
+std::string example_rate(int instances, const std::vector<ImportedUser>& users) {
+  // The 100 bytes of a record, with the headers of its own batch and request, fill about half of this share of a quota.
+  constexpr std::int64_t kQuotaBytesPerRecord = 500;
+  std::int64_t total_per_minute = 1200;
+  for (const ImportedUser& user : users)
+    for (const auto& [name, value] : user.quotas) {
+      std::int64_t bytes = 0;
+      if (name.ends_with("_byte_rate") &&
+          std::from_chars(value.data(), value.data() + value.size(), bytes).ec == std::errc{} &&
+          bytes / kQuotaBytesPerRecord < total_per_minute)
+        total_per_minute = std::min(total_per_minute, 60 * bytes / kQuotaBytesPerRecord);
+    }
+  const std::int64_t per_minute = std::max<std::int64_t>(1, total_per_minute / std::max(instances, 1));
+  return per_minute >= 60 ? std::to_string(per_minute / 60) + "/s" : std::to_string(per_minute) + "/min";
 }
 
 std::vector<std::string> topics_of_pattern(const std::string& pattern, const std::vector<ImportedTopic>& topics) {

@@ -21,7 +21,8 @@ std::string with_marked_guesses(const std::string& scenario, const std::vector<G
 ImportedSettings safe_producer_settings(Release release);
 
 /// Returns the rate of each instance, as a scenario writes it, if all producers together have this many instances.
-std::string example_rate(int instances);
+/// The total stays below each byte rate quota of the users.
+std::string example_rate(int instances, const std::vector<ImportedUser>& users);
 
 /// Returns the names of the topics that a pattern matches. An invalid pattern matches none.
 std::vector<std::string> topics_of_pattern(const std::string& pattern, const std::vector<ImportedTopic>& topics);

@@ -85,7 +85,8 @@ class ScenarioWriter {
         put_consumer(consumers, client);
     for (const ImportedClient& client : imported_.producers) put_producer(producers, client);
     put_example_load(producers);
-    for (Field& producer : producers.fields) producer.value.find("rate")->text = example_rate(producer_instances_);
+    for (Field& producer : producers.fields)
+      producer.value.find("rate")->text = example_rate(producer_instances_, imported_.users);
     state_load();
     put_field(root, "producers", std::move(producers));
     if (!pipelines.fields.empty()) put_field(root, "pipelines", std::move(pipelines));

@@ -89,6 +89,8 @@ def troubled_clients(result):
     counts = [it for it in result["problems"] if it["metric"] and it["is_sum"]]
     waits = [it for it in result["problems"] if it["metric"] and not it["is_sum"] and it["total"] > 2]
     idle = {name for name, records in result["records"].items() if records["acked"] == 0 and name != "total"}
+    # The import invents no failing record, so the sender of a member has no dead letter to send.
+    idle -= {name for name in idle if name.endswith("/sender") and result["records"][name]["sent"] == 0}
     unstable = {name for name, group in result["groups"].items() if group["state"] != "Stable"}
     return {it["client"] for it in counts + waits} | idle | unstable
 
