@@ -228,8 +228,8 @@ def test_each_group_has_its_own_step(folder):
 
 
 def test_each_application_of_a_group_has_its_own_step(folder):
-    sets = ["topics.rare=" + SAFE_TOPIC, "producers.log={ topic: rare, rate: 1/s }", "consumers.billing.group=all",
-            "consumers.mail={ group: all, topics: [rare], process: 1ms, commit: before }"]
+    sets = ["topics.rare=" + SAFE_TOPIC, "producers.log={ topic: rare, rate: 1/s }", "consumers.billing.group=shared",
+            "consumers.mail={ group: shared, topics: [rare], process: 1ms, commit: before }"]
     row = rows(folder.review(*sets, only=["member-crash"], more=["--seeds", "1"]))["member-crash"]
     assert "missing" in failed_goals(row)
 
