@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/has_element.hpp"
 #include "sim/common/text/renamed.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -216,12 +217,16 @@ Rewrites choice_as_flag(const ErrorSite& site) {
     if (option.kind != ValueKind::words) continue;
     const std::string key{option.key()};
     const std::vector<std::string> words = list_items(option.words, " ");
-    for (std::size_t i = 0; i < words.size() && (is_on || words.size() == 2); ++i)
+    for (std::size_t i = 0; i < words.size(); ++i) {
+      // A flag that is off means the other of two words, and otherwise the default.
+      const std::string meant = is_on ? words[i] : words.size() == 2 ? words[1 - i] : std::string{option.fallback};
+      if (!has_element(words, meant) || (!is_on && meant == words[i])) continue;
       if (name_for_other_word(site.text(site.key), {words[i], words[i] + "." + key, key + "." + words[i],
                                                     words[i] + "up", words[i] + ".up"}))
         found.push_back(
-            replacing(site, site.item, key + ": " + words[is_on ? i : 1 - i],
+            replacing(site, site.item, key + ": " + meant,
                       site.key.begin == 0 && option.path == key ? Rewrite::Kind::probable : Rewrite::Kind::possible));
+    }
   }
   return found;
 }
