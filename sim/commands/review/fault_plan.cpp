@@ -177,7 +177,7 @@ FaultPlan plan_own_start(const Design& design) {
   return plan;
 }
 
-// The traffic has room for two transactions, or for two automatic commits.
+// The traffic lasts for two transactions, or for two automatic commits.
 FaultPlan plan_step_search(const Design& design, const ReviewFault& fault, const FaultTarget& target,
                            const std::optional<HeldRecord>& held) {
   Duration longest_round{};
