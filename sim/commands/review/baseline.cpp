@@ -61,7 +61,7 @@ void note_empty_topics(const Design& design, const Baseline& baseline, ReviewedR
     if (!written.contains(topic.name) && !topic.preload && !topic.name.starts_with("__"))
       (for_failures.contains(topic.name) ? spare : idle).push_back(topic.name);
   if (!idle.empty())
-    run.note_untested("no client writes to " + topics_phrase(idle) + ", so no fault strikes " +
+    run.note_untested("no client writes to " + topics_phrase(idle) + ", so no fault affects " +
                       (idle.size() == 1 ? "it" : "them") + "; add a producer, or remove " +
                       (idle.size() == 1 ? "the topic" : "the topics"));
   if (!spare.empty())

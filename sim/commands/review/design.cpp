@@ -13,7 +13,7 @@ constexpr Duration kEarliestBegin = 5s;
 // It covers the latest begin in a cycle, and the latest moment that a standard fault must meet.
 constexpr Duration kSteadyLength = 30s;
 constexpr Duration kMaxWaitForRecords = 10min;
-// One run usually strikes many topics, so more than the second number are rarely needed.
+// One run usually affects many topics, so more than the second number are rarely needed.
 constexpr std::uint64_t kMinSeeds = 3, kMaxSeeds = 12;
 
 // The longest time that a failed record spends in retry topics.

@@ -211,7 +211,7 @@ class FixSearch {
     return std::min(kFurtherSeeds, static_cast<std::uint64_t>(kMostBatches / std::max<std::int64_t>(batches, 1)));
   }
 
-  // A recovery can take twice as long with another seed, for example if the fault also strikes a coordinator. A row
+  // A recovery can take twice as long with another seed, for example if the fault also affects a coordinator. A row
   // that has used half of its time therefore gets more seeds.
   std::set<std::size_t> slow_rows() {
     std::set<std::size_t> rows;

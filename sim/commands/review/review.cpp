@@ -120,7 +120,7 @@ std::string ReviewRow::untested() const {
     spared.insert(run.plan.topics.begin(), run.plan.topics.end());
   }
   for (const ReviewedRun& run : runs)
-    for (const std::string& topic : run.plan.struck_topics) spared.erase(topic);
+    for (const std::string& topic : run.plan.affected_topics) spared.erase(topic);
   if (spared.empty()) return "";
   return "no fault has affected " + topics_phrase({spared.begin(), spared.end()}) + "; try --seeds " +
          std::to_string(std::max<std::size_t>(runs.back().outcome.seed, runs.size() + spared.size()));

@@ -31,7 +31,7 @@ struct ReviewRow {
   std::vector<ReviewedRun> runs{};  // one for each seed
 
   RowVerdict verdict() const;
-  /// The first reason of a run, or the topics that no run has struck, or "".
+  /// The first reason of a run, or the topics that no run has affected, or "".
   std::string untested() const;
   /// What decides the verdict although the design leaves it open, or "".
   std::string assumption() const;

@@ -51,7 +51,7 @@ std::vector<ReviewFault> read_standard_faults() {
     fault.backlog = fixed_time(field.value.find("backlog"));
     fault.tries_each_step = field.value.find("each_step") != nullptr;
     fault.timeline = required("timeline");
-    fault.strikes_topics = uses_placeholder(fault.timeline, "$leader") || uses_placeholder(fault.timeline, "$zone");
+    fault.can_spare_topics = uses_placeholder(fault.timeline, "$leader") || uses_placeholder(fault.timeline, "$zone");
     faults.push_back(std::move(fault));
   }
   return faults;

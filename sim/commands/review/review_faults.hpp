@@ -26,7 +26,7 @@ struct ReviewFault {
   Duration after{};
   std::optional<Duration> backlog{};
   bool tries_each_step = false;
-  bool strikes_topics = false;  // its target is one broker or one zone, so a run can leave a topic out
+  bool can_spare_topics = false;  // its target is one broker or one zone, so a run can leave a topic out
   std::vector<std::string> needs{};
   bool is_double = false;
   bool is_removed = false;  // by `null` under `review.faults`

@@ -18,8 +18,8 @@ struct FaultPlan {
   std::string not_applicable{};             // the reason, if the design cannot have this fault
   std::string untested{};                   // the reason, if the fault cannot reach all that it should
   std::string assumption{};                 // sentences about what the design leaves open
-  std::set<std::string> topics{};           // those that the runs of the row must strike
-  std::set<std::string> struck_topics{};    // those that this run strikes
+  std::set<std::string> topics{};           // those that the runs of the row must affect
+  std::set<std::string> affected_topics{};  // those that this run affects
 };
 
 struct GoalWarning {

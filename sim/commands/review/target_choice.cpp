@@ -20,7 +20,7 @@ constexpr std::size_t kBeginCount = 3;
 // A rate that is doubled for 20 s adds no record if the sends are farther apart.
 constexpr Duration kMaxIntervalToDouble = 20s;
 // A record that comes this soon after the begin still finds the failed broker as its leader.
-constexpr Duration kShortestStrike = 5s;
+constexpr Duration kShortestFailover = 5s;
 
 bool is_coordinator_topic(const std::string& topic) { return topic.starts_with("__"); }
 
@@ -96,16 +96,16 @@ class TargetChooser {
     return fault_.meets == ReviewFault::Subject::rack ? partition.rack : partition.broker;
   }
 
-  bool can_strike(const ObservedWork& partition) const { return !needs("replicas") || partition.replicas.size() > 1; }
+  bool can_affect(const ObservedWork& partition) const { return !needs("replicas") || partition.replicas.size() > 1; }
 
   // Whether the fault of `target`, or of the zone, does the same to another partition while that has a record.
-  bool also_strikes(const ObservedWork& target, const std::string& zone, Instant begin,
+  bool also_affects(const ObservedWork& target, const std::string& zone, Instant begin,
                     const ObservedWork& partition) const {
     const auto has_record = [&](Duration from, Duration to) {
       return partition.first_moment(begin + from).value_or(kNever) <= begin + to;
     };
-    if (!zone.empty()) return has_replica_in(work_, partition, zone) && has_record({}, kShortestStrike);
-    if (!fault_.backlog) return partition.broker == target.broker && has_record({}, kShortestStrike);
+    if (!zone.empty()) return has_replica_in(work_, partition, zone) && has_record({}, kShortestFailover);
+    if (!fault_.backlog) return partition.broker == target.broker && has_record({}, kShortestFailover);
     // Its other replicas shut down too, so the target's leader becomes its last one.
     const bool has_one_replica_left = partition.replicas.contains(target.broker) &&
                                       std::includes(target.replicas.begin(), target.replicas.end(),
@@ -116,19 +116,20 @@ class TargetChooser {
                                                : has_record(end_of_backlog - kWriterBacklog / 2, end_of_backlog));
   }
 
-  std::set<std::string> topics_struck_with(const ObservedWork& target, const std::string& zone, std::size_t run) const {
+  std::set<std::string> topics_affected_with(const ObservedWork& target, const std::string& zone,
+                                             std::size_t run) const {
     std::set<std::string> topics;
     const Instant begin = begin_for(target, run).value_or(kStart);
     for (const ObservedWork& partition : cycle_[run].work.partitions)
-      if (also_strikes(target, zone, begin, partition) || (zone.empty() && &partition == &target))
+      if (also_affects(target, zone, begin, partition) || (zone.empty() && &partition == &target))
         topics.insert(partition.owner);
     return topics;
   }
 
-  // A topic that no run has struck comes first, and then a zone that the design depends on. After that, the runs take
-  // each topic and each machine in turn. The last run strikes a coordinator if none has so far, and each run does if a
+  // A topic that no run has affected comes first, and then a zone that the design depends on. After that, the runs take
+  // each topic and each machine in turn. The last run targets a coordinator if none has so far, and each run does if a
   // coordinator has no other replica.
-  const ObservedWork* pick_partition(std::size_t run, Picks& picks, const std::set<std::string>& struck) const {
+  const ObservedWork* pick_partition(std::size_t run, Picks& picks, const std::set<std::string>& affected) const {
     const std::vector<ObservedWork>& partitions = cycle_[run].work.partitions;
     std::set<std::string> coordinators, critical;
     if (fault_.meets == ReviewFault::Subject::rack) critical = critical_zones(*design_.scenario, cycle_[run].work);
@@ -144,7 +145,7 @@ class TargetChooser {
     const auto rank = [&](const ObservedWork& partition) {
       const std::string& machine = machine_of(partition);
       const bool is_internal = is_coordinator_topic(partition.owner);
-      return std::tuple{is_internal || struck.contains(partition.owner),
+      return std::tuple{is_internal || affected.contains(partition.owner),
                         !critical.contains(machine),
                         !coordinators.contains(machine),
                         is_internal,
@@ -156,7 +157,7 @@ class TargetChooser {
     };
     const ObservedWork* best = nullptr;
     for (const ObservedWork& partition : partitions) {
-      if (!begin_for(partition, run) || !can_strike(partition)) continue;
+      if (!begin_for(partition, run) || !can_affect(partition)) continue;
       if (is_coordinator_topic(partition.owner) && !coordinators.contains(machine_of(partition))) continue;
       if (best == nullptr || rank(partition) < rank(*best)) best = &partition;
     }
@@ -167,15 +168,15 @@ class TargetChooser {
     return best;
   }
 
-  // A zone that the design depends on may lead no partition. It is struck instead of the target's zone, unless the run
+  // A zone that the design depends on may lead no partition. It fails instead of the target's zone, unless the run
   // is needed for the target's topic. A zone that has only voters leaves the other runs to the zones of the brokers.
-  std::string zone_to_strike(const ObservedWork& target, std::size_t run, const std::set<std::string>& struck) const {
+  std::string failing_zone(const ObservedWork& target, std::size_t run, const std::set<std::string>& affected) const {
     if (fault_.meets != ReviewFault::Subject::rack) return "";
     const std::set<std::string> critical = critical_zones(*design_.scenario, cycle_[run].work);
     std::vector<std::string> zones;
     for (const std::string& zone : critical) {
       const bool is_due = !has_only_voters(work_, zone) || run + 1 == design_.seeds;
-      if (is_due && (struck.contains(target.owner) || has_replica_in(work_, target, zone) || run == 0))
+      if (is_due && (affected.contains(target.owner) || has_replica_in(work_, target, zone) || run == 0))
         zones.push_back(zone);
     }
     return zones.empty() ? target.rack : zones[run % zones.size()];
@@ -192,20 +193,20 @@ class TargetChooser {
 
   void add_leader() {
     Picks picks;
-    std::set<std::string> struck;
+    std::set<std::string> affected;
     const ObservedWork* partition = nullptr;
     std::string zone;
     for (std::size_t run = 0; run < cycle_.size(); ++run) {
-      partition = pick_partition(run, picks, struck);
+      partition = pick_partition(run, picks, affected);
       if (partition == nullptr) continue;
-      zone = zone_to_strike(*partition, run, struck);
-      struck.merge(topics_struck_with(*partition, zone, run));
+      zone = failing_zone(*partition, run, affected);
+      affected.merge(topics_affected_with(*partition, zone, run));
     }
     const std::optional<Instant> begin = partition ? begin_for(*partition, cycle_.size() - 1) : std::nullopt;
     if (!begin) return note_untested("no leader got a record");
-    chosen_.plan.struck_topics = topics_struck_with(*partition, zone, cycle_.size() - 1);
+    chosen_.plan.affected_topics = topics_affected_with(*partition, zone, cycle_.size() - 1);
     for (const ObservedWork& other : work_.partitions)
-      if (fault_.strikes_topics && !is_coordinator_topic(other.owner) && can_strike(other))
+      if (fault_.can_spare_topics && !is_coordinator_topic(other.owner) && can_affect(other))
         chosen_.plan.topics.insert(other.owner);
     // A scenario can name a coordinator's partition only if it declares that topic.
     const std::string leader =

@@ -1,5 +1,5 @@
-// Chooses what a fault strikes in one run of a review, and when. The busiest target comes first, and each further run
-// of a cycle has another one.
+// Chooses the target of a fault in one run of a review, and its time. The busiest target comes first, and each further
+// run of a cycle has another one.
 #pragma once
 
 #include <map>

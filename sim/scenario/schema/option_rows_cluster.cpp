@@ -191,7 +191,7 @@ constexpr Option kClusterRows[] = {
      "optional`, `remove optional`, `add required`, `remove required`, `make required` or `change type`. With `{}`, "
      "the topic has only version 1.", "{ 2: remove required }", "{ 2: remove required }"},
     {"topics/*/preload", K::section, "",
-     "Records that are already in the topic when the run starts. Every replica has them on its disk, in leader epoch "
+     "Records that are already in each partition when the run starts. Every replica has them on its disk, in leader epoch "
      "0."},
     {"topics/*/preload/records", K::count, "",
      "The number of records in each partition. It is required.", "100000", "", 1, 1'000'000'000'000},

@@ -60,14 +60,14 @@ def test_a_warning_about_a_goal_is_printed_once(folder):
     assert "s.yaml:7" in done.stderr
 
 
-def test_a_topic_that_no_run_strikes_is_named(folder):
+def test_a_topic_that_no_run_affects_is_named(folder):
     sets = ["cluster.brokers=6", "topics.orders={ partitions: null, assignment: [[1, 2, 3]] }",
             "topics.audit={ assignment: [[4, 5, 6]] }", "producers.log={ topic: audit, rate: 1/s }"]
     row = rows(folder.review(*sets, only=["last-copy"], more=["--seeds", "1"]))["last-copy"]
     assert (row["verdict"], "audit" in row["reason"]) == ("not_tested", True)
 
 
-def test_the_last_of_many_topics_is_struck(folder):
+def test_the_last_of_many_topics_is_affected(folder):
     sets = [f"topics.t{i}={SAFE_TOPIC}" for i in range(14)] + ["topics.weak={}", "consumers=null"]
     sets += [f"producers.more={{ topics: [{', '.join(f't{i}' for i in range(14))}], rate: 28/s }}",
              "producers.rare={ topic: weak, rate: 1/s }"]
@@ -139,7 +139,7 @@ def test_the_peak_of_one_group_is_replayed_if_the_sum_peaks_at_another_time(fold
 
 
 @pytest.mark.parametrize("racks", ["[a, a, b]", "[b, b, a]"])
-def test_the_zone_with_the_majority_is_struck_without_a_leader(folder, racks):
+def test_the_zone_with_the_majority_fails_without_a_leader(folder, racks):
     sets = [ZONES, "controllers=3", f"cluster.controllers.rack={racks}", "partitions=1", "consumers=null"]
     for run in rows(folder.review(*sets, only=["zone"]))["zone"]["runs"]:
         assert {"controller 101", "controller 102"} <= set(yaml.safe_load(run["timeline"])[0]["power_loss"])
