@@ -2,16 +2,8 @@
 # Estimates the time of a build, and shows its progress. .ci/prepare reads this file.
 # The seconds are from the Xeon that docs/contributing/performance.md describes.
 
-# The number of cores that the build can use. Like sim/cmake/compiler.cmake, it allows one compiler for each 1,800 MB.
-cores() {
-  awk -v cores="$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)" '
-    function limit(megabytes) { if (megabytes < 1800 * cores) cores = int(megabytes / 1800) }
-    BEGIN {
-      if ((getline <"/proc/meminfo") > 0) limit($2 / 1024)
-      if ((getline <"/sys/fs/cgroup/memory.max") > 0 && $1 != "max") limit($1 / 1048576)
-      print (cores < 1 ? 1 : cores)
-    }'
-}
+# The number of cores that the build can use. check_versions reports a missing CMake.
+cores() { cmake -P sim/cmake/jobs.cmake 2>/dev/null || echo 1; }
 
 cores_text() {
   if [ "$(cores)" -eq 1 ]; then echo "one core"; else echo "$(cores) cores"; fi

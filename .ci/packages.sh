@@ -68,7 +68,7 @@ find_missing_tools() {
         tools="$tools ${compiler%% *} ninja pkg-config gnuplot"
         headers="$headers Boost:boost/version.hpp spdlog:spdlog/spdlog.h fmt:fmt/format.h yaml-cpp:yaml-cpp/yaml.h
           CLI11:CLI/CLI.hpp nlohmann_json:nlohmann/json.hpp pcre2:pcre2.h xxhash:xxhash.h zstd:zstd.h
-          zlib:zlib.h lz4:lz4frame.h snappy:snappy-c.h cpp-httplib:httplib.h" ;;
+          zlib:zlib.h lz4:lz4frame.h snappy:snappy-c.h OpenSSL:openssl/ssl.h cpp-httplib:httplib.h" ;;
       tests) tools="$tools git chromium chromedriver prometheus promtool kcat" ;;
       lint) tools="$tools shellcheck" ;;
       cluster) tools="$tools parallel rsync sshd munged sbatch slurmctld slurmd" ;;

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Installs the tools of the tests that do not come from apt, below build/. .ci/prepare reads this file.
+# Installs the tools of the tests and of the playground that do not come from apt, below build/.
+# .ci/prepare reads this file.
 
 python_version=$(cat .python-version)
 
@@ -57,10 +58,30 @@ set_up_node() {
   cp tests/tidy/package.json build/node/installed
 }
 
+# Installs Emscripten into build/emscripten, unless it is up to date. Its files contain its path. The preset `web` finds
+# it through the link `root`, whose name has no version.
+set_up_emscripten() {
+  prefix=$PWD/build/emscripten release=4.0.9
+  if [ "$(readlink "$prefix/root")" = "$prefix/lib/emscripten-$release" ]; then return; fi
+  if ! may_install; then
+    echo "Emscripten $release will not be installed."
+    return
+  elif ! command -v micromamba >/dev/null; then
+    echo "error: the playground needs Emscripten of conda-forge. Put micromamba on the PATH. See docs/install.md."
+    exit 2
+  fi
+  echo "Installing Emscripten $release of conda-forge into build/emscripten (--no-install prevents this)."
+  rm -rf "$prefix" build/web/CMakeCache.txt build/web/CMakeFiles build/web/build.ninja
+  quietly "micromamba could not install Emscripten" \
+    micromamba create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge "emscripten=$release"
+  ln -s "$prefix/lib/emscripten-$release" "$prefix/root"
+}
+
 needs_python() { has_group tests "$@" || has_group lint "$@" || has_group python "$@"; }
 
 # Usage: set_up_tools GROUP...
 set_up_tools() {
   if needs_python "$@"; then set_up_python; fi
   if has_group javascript "$@"; then set_up_node; fi
+  if has_group playground "$@"; then set_up_emscripten; fi
 }

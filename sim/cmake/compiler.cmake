@@ -1,5 +1,5 @@
 # Compiler options for all targets, ccache, and the limit on parallel jobs.
-# The playground is built with Debian's Emscripten, whose clang 14 has only a part of C++23. See build.md.
+# Emscripten brings its own clang.
 if(NOT EMSCRIPTEN AND ((CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16) OR
                        (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 22)))
   message(FATAL_ERROR "kafkasim needs g++ 16 or clang 22, and ${CMAKE_CXX_COMPILER} has version "
@@ -73,15 +73,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   add_compile_options(-Wno-subobject-linkage)  # it takes the source files that a unit includes for headers
   # g++ spends a tenth of its time on garbage collection by default. With this value it starts at 1.4 GB.
   add_compile_options(--param=ggc-min-heapsize=700000)
-  # From g++ 13 on, -O2 sets these options on x86 and -O1 does not. A precompiled header is ignored if they differ.
-  include(CheckCXXCompilerFlag)
-  check_cxx_compiler_flag(-munroll-only-small-loops KAFKASIM_HAS_UNROLL_OPTION)
-  if(KAFKASIM_HAS_UNROLL_OPTION)
-    add_compile_options(-munroll-only-small-loops -mvzeroupper)
-  endif()
 elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # ccache needs this for precompiled headers
-  add_compile_options(-Wno-deprecated-declarations)  # clang reports them inside std::stable_sort of libstdc++ 12
 endif()
 
 if(APPLE AND DEFINED ENV{CONDA_PREFIX})
@@ -108,7 +101,7 @@ if(KAFKASIM_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
 if(EMSCRIPTEN)
-  add_compile_options(-fwasm-exceptions "SHELL:-include \"${PROJECT_SOURCE_DIR}/sim/commands/web/std.hpp\"")
+  add_compile_options(-fwasm-exceptions)
   add_link_options(-fwasm-exceptions)
 endif()
 
@@ -128,33 +121,7 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
 endif()
 list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env ${environment})
 
-# Sets `out` to the number of compilers that fit into memory, or the number of cores if that is smaller.
-function(kafkasim_default_jobs out)
-  set(megabytes_per_compiler 1800)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND KAFKASIM_UNITY AND KAFKASIM_UNIT_SIZE EQUAL 0)
-    set(megabytes_per_compiler 3600)
-  endif()
-  cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
-  cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
-  if(EXISTS /sys/fs/cgroup/memory.max)  # the limit of a container
-    file(STRINGS /sys/fs/cgroup/memory.max limit REGEX "^[0-9]+$")
-    if(limit)
-      math(EXPR limit "${limit} / 1048576")
-      if(limit LESS megabytes)
-        set(megabytes ${limit})
-      endif()
-    endif()
-  endif()
-  math(EXPR jobs "${megabytes} / ${megabytes_per_compiler}")
-  if(jobs GREATER cores)
-    set(jobs ${cores})
-  endif()
-  if(jobs LESS 1)
-    set(jobs 1)
-  endif()
-  set(${out} ${jobs} PARENT_SCOPE)
-endfunction()
-
+include(${CMAKE_CURRENT_LIST_DIR}/jobs.cmake)
 kafkasim_default_jobs(default_jobs)
 set(KAFKASIM_JOBS ${default_jobs} CACHE STRING "The most compilers that Ninja runs at the same time")
 set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${KAFKASIM_JOBS})

@@ -1,17 +1,17 @@
 # Finds the third-party libraries. The program uses only header-only parts of Boost: Graph, Random, Container and more.
 
-# d3 draws the HTML report. Without it the program builds, and `kafkasim report` says what is missing.
+# d3 draws the HTML report.
 find_file(D3_JS d3.min.js DOC "d3.min.js of d3 version 5 (Debian: node-d3)" NO_CMAKE_FIND_ROOT_PATH
           PATHS ${CMAKE_PREFIX_PATH} ENV CONDA_PREFIX /usr /usr/local /opt/homebrew
           PATH_SUFFIXES share/nodejs/d3/dist lib/node_modules/d3/dist)
-if(D3_JS AND NOT EXISTS ${D3_JS})
-  message(FATAL_ERROR "D3_JS names ${D3_JS}, which does not exist. See docs/install.md.")
-elseif(D3_JS)
+if(EXISTS ${D3_JS})
   file(STRINGS ${D3_JS} d3_banner LIMIT_COUNT 1 LIMIT_INPUT 200)
-  if(NOT d3_banner MATCHES " v5\\.")
-    message(WARNING "${D3_JS} is not d3 version 5, so it is ignored. See docs/install.md.")
-    set(D3_JS D3_JS-NOTFOUND CACHE FILEPATH "d3.min.js of d3 version 5 (Debian: node-d3)" FORCE)
-  endif()
+endif()
+if(NOT d3_banner MATCHES " v5\\.")
+  set(found ${D3_JS})
+  unset(D3_JS CACHE)  # the next run searches again
+  message(FATAL_ERROR "kafkasim needs d3 version 5, but D3_JS is ${found}. Install Debian's node-d3, or run "
+                      "`npm install -g d3@5`. See docs/install.md.")
 endif()
 
 if(EMSCRIPTEN)
@@ -25,6 +25,7 @@ find_path(Boost_INCLUDE_DIR boost/graph/adjacency_list.hpp HINTS ${BOOST_ROOT} E
           DOC "The headers of Boost 1.74 or later" REQUIRED)
 add_library(Boost::headers INTERFACE IMPORTED)
 target_include_directories(Boost::headers INTERFACE ${Boost_INCLUDE_DIR})
+find_package(fmt REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(yaml-cpp REQUIRED)
 find_package(CLI11 REQUIRED)
@@ -41,28 +42,16 @@ find_library(SNAPPY_LIBRARY snappy DOC "libsnappy (Debian: libsnappy-dev)" REQUI
 add_library(kafkasim_snappy INTERFACE)
 target_include_directories(kafkasim_snappy SYSTEM INTERFACE ${SNAPPY_INCLUDE_DIR})
 target_link_libraries(kafkasim_snappy INTERFACE ${SNAPPY_LIBRARY})
-# Without OpenSSL the program builds, and the options for SASL and TLS say what is missing.
-find_package(OpenSSL 3)
-add_library(kafkasim_openssl INTERFACE)
-if(OPENSSL_FOUND)
-  target_link_libraries(kafkasim_openssl INTERFACE OpenSSL::SSL)
-endif()
-# Without cpp-httplib the program builds, and `kafkasim report --serve` says what is missing. conda-forge has the
-# header-only form. Debian has a shared library, which needs the options from its pkg-config file.
+find_package(OpenSSL 3 REQUIRED)
+# conda-forge has cpp-httplib as a header only. Debian has a shared library, which needs the options of pkg-config.
 add_library(kafkasim_httplib INTERFACE)
-find_path(HTTPLIB_INCLUDE_DIR httplib.h DOC "The header of cpp-httplib (Debian: libcpp-httplib-dev)")
-if(EXISTS ${HTTPLIB_INCLUDE_DIR}/httplib.h)
-  file(STRINGS ${HTTPLIB_INCLUDE_DIR}/httplib.h HTTPLIB_IS_HEADER_ONLY REGEX "^inline Server::Server" LIMIT_COUNT 1)
-  if(HTTPLIB_IS_HEADER_ONLY)
-    target_include_directories(kafkasim_httplib SYSTEM INTERFACE ${HTTPLIB_INCLUDE_DIR})
-    set(KAFKASIM_HAS_HTTPLIB ON)
-  else()
-    pkg_check_modules(CPP_HTTPLIB IMPORTED_TARGET cpp-httplib>=0.10.3)
-    if(CPP_HTTPLIB_FOUND)
-      target_link_libraries(kafkasim_httplib INTERFACE PkgConfig::CPP_HTTPLIB)
-      set(KAFKASIM_HAS_HTTPLIB ON)
-    endif()
-  endif()
+find_path(HTTPLIB_INCLUDE_DIR httplib.h DOC "The header of cpp-httplib (Debian: libcpp-httplib-dev)" REQUIRED)
+file(STRINGS ${HTTPLIB_INCLUDE_DIR}/httplib.h HTTPLIB_IS_HEADER_ONLY REGEX "^inline Server::Server" LIMIT_COUNT 1)
+if(HTTPLIB_IS_HEADER_ONLY)
+  target_include_directories(kafkasim_httplib SYSTEM INTERFACE ${HTTPLIB_INCLUDE_DIR})
+else()
+  pkg_check_modules(CPP_HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib>=0.10.3)
+  target_link_libraries(kafkasim_httplib INTERFACE PkgConfig::CPP_HTTPLIB)
 endif()
 if(NOT TARGET yaml-cpp::yaml-cpp)  # before version 0.8
   add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)

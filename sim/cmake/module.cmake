@@ -2,7 +2,7 @@
 # each unit makes its own. A unit therefore holds the sources of many modules. units.cmake lists the units.
 add_library(kafkasim_headers INTERFACE)
 target_include_directories(kafkasim_headers INTERFACE ${PROJECT_SOURCE_DIR})
-target_link_libraries(kafkasim_headers INTERFACE Boost::headers Threads::Threads)
+target_link_libraries(kafkasim_headers INTERFACE Boost::headers fmt::fmt Threads::Threads)
 
 set(KAFKASIM_EMPTY_SOURCE ${PROJECT_BINARY_DIR}/empty.cpp)
 file(CONFIGURE OUTPUT ${KAFKASIM_EMPTY_SOURCE} CONTENT "")
@@ -18,8 +18,8 @@ function(kafkasim_compile_as_unit target)
   else()
     target_compile_options(${target} PRIVATE ${KAFKASIM_COLD_OPTIONS})
   endif()
-  # g++ 12 crashes at -O2 on the functions of a header that it has precompiled at -Og.
-  if(arg_HOT AND KAFKASIM_COLD_OPTIONS STREQUAL -Og AND NOT -O1 IN_LIST KAFKASIM_HOT_OPTIONS)
+  # The header is precompiled at the level of the other units. After a pragma of fmt, g++ would continue at that level.
+  if(arg_HOT AND KAFKASIM_COLD_OPTIONS STREQUAL -Og)
     return()
   endif()
   if(arg_PCH AND KAFKASIM_PCH)

@@ -1,5 +1,5 @@
 # The units of the program. Ninja starts them in this order, so the longest ones come first.
-kafkasim_precompiled_header(world <algorithm> <filesystem> <functional> <sstream>
+kafkasim_precompiled_header(world <algorithm> <filesystem> <functional> <sstream> <fmt/format.h>
   [["sim/run/simulation/simulation.hpp"]] [["sim/run/world/view.hpp"]] [["sim/run/world/world.hpp"]])
 
 set(core base protocol network log replication raft controller zookeeper coordinator consumer_group group transaction

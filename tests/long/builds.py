@@ -26,6 +26,7 @@ STEPS = {
     "release": [[".ci/prepare", "all"]],
     "fuzz": preset("fuzz", "kafkasim", "kafkasim_tests", "kafkasim_chaos", "kafkasim_requests", "kafkasim_tables",
                    "kafkasim_fuzzer"),
+    "gcc": preset("gcc", "quick_tests"),
     "tsan": preset("tsan", "kafkasim"),
     "cluster": [packages("cluster")],
     "compilers": [packages("sanitizers", "determinism")],

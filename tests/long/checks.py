@@ -288,6 +288,7 @@ ROTATION = [
           lambda seed: ["kafkasim_tests", "[many-seeds]"]),
     Check("mutants", "the determinism check detects deliberate bugs",
           lambda seed: script("tests/determinism", "mutants", "--no-build")),
+    Check("gcc", "the quick tests, built with g++", lambda seed: ["ctest", "--preset", "gcc"], ("gcc",), timeout=3600),
     Check("tsan", "the commands with threads, under the thread sanitizer",
           lambda seed: ["tests/threads", "build/tsan/bin/kafkasim"], ("tsan",), timeout=1800),
 ]

@@ -11,6 +11,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "core/base/tagged_union.hpp"
 #include "tests/support/state_kinds.hpp"
 
@@ -36,23 +38,17 @@ std::string compact_text(const T& value);
 template <class T>
 void walk_state(Walk& walk, std::string_view name, const T& value);
 
-// Appended, not added: g++ 12 sees an overlap in `"[" + text` that is not there.
-inline std::string enclosed(char open, std::string_view text, char close) {
-  std::string made(1, open);
-  return made.append(text).append(1, close);
-}
-
 template <class T>
 void walk_range(Walk& walk, std::string_view name, const T& value) {
-  walk.enter(name, enclosed('(', std::to_string(value.size()), ')'));
+  walk.enter(name, fmt::format("({})", value.size()));
   std::size_t index = 0;
   for (const auto& element : value) {
     if constexpr (Map<T>)
-      walk_state(walk, enclosed('[', compact_text(element.first), ']'), element.second);
+      walk_state(walk, fmt::format("[{}]", compact_text(element.first)), element.second);
     else if constexpr (std::is_same_v<T, std::vector<bool>>)
-      walk_state(walk, enclosed('[', std::to_string(index), ']'), static_cast<bool>(element));
+      walk_state(walk, fmt::format("[{}]", index), static_cast<bool>(element));
     else
-      walk_state(walk, enclosed('[', std::to_string(index), ']'), element);
+      walk_state(walk, fmt::format("[{}]", index), element);
     ++index;
   }
   walk.leave();

@@ -133,10 +133,6 @@ TEST_CASE("state has a fixed order and is made of integers", "[tidy][soak]") {
   CHECK(hits(state, R"(\b(float|double|long double)\b)") == "");
 }
 
-TEST_CASE("the playground's standard library has no std::ranges", "[tidy]") {
-  CHECK(hits(files_below({"core", "sim"}, kCode), "std::ranges::") == "");
-}
-
 TEST_CASE("the analysis and the presentation do not read message ids", "[tidy]") {
   const Excuse excuses[] = {
       {"sim/present/files/message_json.cpp", "", "it writes the ids"},

@@ -1,8 +1,5 @@
 # Builds the simulator as a WebAssembly module, and the playground. Only the preset `web` reads this file.
 find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
-if(NOT D3_JS)
-  message(FATAL_ERROR "The playground needs d3 version 5 (Debian: node-d3). See docs/install.md.")
-endif()
 set(live ${CMAKE_BINARY_DIR}/live)
 
 kafkasim_module(web
@@ -12,7 +9,7 @@ kafkasim_files_alone(web xxhash.cpp)
 
 kafkasim_executable(kafkasim)
 target_link_options(kafkasim PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_NAME=Kafkasim -sENVIRONMENT=worker,node
-  -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sTOTAL_STACK=4MB -sEXPORTED_FUNCTIONS=_malloc,_free
+  -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=4MB -sEXPORTED_FUNCTIONS=_malloc,_free
   -sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8)
 
 # The engine that `kafkasim report --live` embeds in an HTML report, and the playground with all lessons.

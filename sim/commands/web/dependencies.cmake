@@ -4,12 +4,13 @@ file(MAKE_DIRECTORY ${headers})
 foreach(name boost nlohmann fmt spdlog xxhash.h xxh3.h)  # /usr/include itself also holds the native C library
   file(CREATE_LINK /usr/include/${name} ${headers}/${name} SYMBOLIC)
 endforeach()
-foreach(target Boost::headers nlohmann_json::nlohmann_json PkgConfig::XXHASH spdlog::spdlog Threads::Threads)
+foreach(target Boost::headers fmt::fmt nlohmann_json::nlohmann_json PkgConfig::XXHASH spdlog::spdlog Threads::Threads)
   add_library(${target} INTERFACE IMPORTED)
   target_include_directories(${target} INTERFACE ${headers})
 endforeach()
 add_library(kafkasim_allocator INTERFACE)
-target_compile_definitions(spdlog::spdlog INTERFACE FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL SPDLOG_NO_TLS)
+target_compile_definitions(fmt::fmt INTERFACE FMT_HEADER_ONLY)
+target_compile_definitions(spdlog::spdlog INTERFACE SPDLOG_FMT_EXTERNAL SPDLOG_NO_TLS)
 
 # Debian has only native binaries of the other libraries, so this build compiles their source packages.
 function(kafkasim_find_source package out)

@@ -96,9 +96,8 @@ std::vector<Symptom> reported_symptoms(const Result& result) {
   // The charts and tables also link to figures that are no problem of their own.
   for (std::size_t i = 0; i < kSymptomKinds; ++i) {
     const auto kind = static_cast<SymptomKind>(i);
-    for (const auto& [name, total] : amounts_by_client(result, kind)) {
+    for (const auto& [client, total] : amounts_by_client(result, kind)) {
       if (symptoms.size() == kMost) return symptoms;
-      const std::string& client = name;  // clang 14 cannot capture a structured binding
       // Clients wait in healthy runs too, and retention deletes records by design.
       const bool routine = severity_of(kind) == SymptomSeverity::delay || kind == SymptomKind::removed;
       const auto notable = [&](const Finding& finding) {

@@ -1,8 +1,8 @@
 #include "sim/common/text/csv.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
-#include <cstdlib>
 #include <limits>
 #include <utility>
 
@@ -44,12 +44,10 @@ const std::string& Csv::text(std::size_t row, std::size_t column) const {
 
 double Csv::number(std::size_t row, std::size_t column) const {
   const std::string& field = text(row, column);
-  // libc++ has no std::from_chars for double. The program never leaves the "C" locale, so strtod is as reliable.
-  char* end = nullptr;
-  const double value = std::strtod(field.c_str(), &end);
-  const bool decimal = !field.empty() && field.find_first_not_of("0123456789.eE+-") == std::string::npos;
-  const bool whole = decimal && end == field.data() + field.size() && std::isfinite(value);
-  return whole ? value : std::numeric_limits<double>::quiet_NaN();
+  double value = 0;
+  const auto [end, error] = std::from_chars(field.data(), field.data() + field.size(), value);
+  const bool is_number = error == std::errc{} && end == field.data() + field.size() && std::isfinite(value);
+  return is_number ? value : std::numeric_limits<double>::quiet_NaN();
 }
 
 Csv parse_csv(std::string_view text) {

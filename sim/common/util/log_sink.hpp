@@ -1,5 +1,4 @@
-// Writes log lines through spdlog. The interface keeps spdlog's headers out of the other sources: they contain a pragma
-// that makes g++ compile the rest of a unit with the optimization level of its precompiled header.
+// Writes log lines through spdlog. The interface keeps spdlog's large headers out of the other sources.
 #pragma once
 
 #include <cstdint>

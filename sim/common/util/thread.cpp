@@ -10,15 +10,11 @@ Thread::Thread(std::function<void()> work) : work_{std::move(work)} {
     static_cast<Thread*>(self)->work_();
     return nullptr;
   };
-#ifdef __EMSCRIPTEN__  // the playground has no threads, and its library lacks some of their functions
-  const int error = pthread_create(&handle_, nullptr, start, this);
-#else
   pthread_attr_t attributes;
   pthread_attr_init(&attributes);
   int error = pthread_attr_setstacksize(&attributes, kStackBytes);
   if (error == 0) error = pthread_create(&handle_, &attributes, start, this);
   pthread_attr_destroy(&attributes);
-#endif
   if (error != 0) throw std::system_error{error, std::generic_category(), "cannot start a thread"};
 }
 

@@ -1,9 +1,10 @@
 #include "sim/present/files/hgrm.hpp"
 
 #include <cmath>
-#include <cstdio>
 #include <utility>
 #include <vector>
+
+#include <fmt/format.h>
 
 #include "sim/common/text/number_format.hpp"
 
@@ -33,7 +34,6 @@ double deviation(const LatencyHistogram& of) {
 
 std::string hgrm_text(const LatencyHistogram& histogram) {
   std::string text = "       Value     Percentile TotalCount 1/(1-Percentile)\n\n";
-  char line[128];
   const auto buckets = histogram.buckets();
   const std::int64_t total = histogram.count();
   std::size_t at = 0;
@@ -50,26 +50,15 @@ std::string hgrm_text(const LatencyHistogram& histogram) {
       const std::int64_t value = std::min(buckets[at - 1].first, histogram.max()).count();
       const double percentile = static_cast<double>(numerator) / static_cast<double>(denominator);
       const double inverse = static_cast<double>(denominator) / static_cast<double>(10 - j);
-      std::snprintf(line, sizeof line, "%12s %2.12f %10lld %14.2f\n", millis(value).c_str(), percentile,
-                    static_cast<long long>(below), inverse);
-      text += line;
+      text += fmt::format("{:>12} {:2.12f} {:10} {:14.2f}\n", millis(value), percentile, below, inverse);
       reached = below >= total;
     }
-  if (total > 0) {
-    std::snprintf(line, sizeof line, "%12s %2.12f %10lld\n", millis(histogram.max().count()).c_str(), 1.0,
-                  static_cast<long long>(total));
-    text += line;
-  }
+  if (total > 0) text += fmt::format("{:>12} {:2.12f} {:10}\n", millis(histogram.max().count()), 1.0, total);
   const auto deviation_ns = static_cast<std::int64_t>(deviation(histogram) + 0.5);
-  std::snprintf(line, sizeof line, "#[Mean    = %12s, StdDeviation   = %12s]\n",
-                millis(histogram.mean().count()).c_str(), millis(deviation_ns).c_str());
-  text += line;
-  std::snprintf(line, sizeof line, "#[Max     = %12s, Total count    = %12lld]\n",
-                millis(histogram.max().count()).c_str(), static_cast<long long>(total));
-  text += line;
-  std::snprintf(line, sizeof line, "#[Buckets = %12zu, SubBuckets     = %12d]\n", buckets.size(),
-                1 << LogLinearAxis::kBits);
-  text += line;
+  text += fmt::format("#[Mean    = {:>12}, StdDeviation   = {:>12}]\n", millis(histogram.mean().count()),
+                      millis(deviation_ns));
+  text += fmt::format("#[Max     = {:>12}, Total count    = {:12}]\n", millis(histogram.max().count()), total);
+  text += fmt::format("#[Buckets = {:12}, SubBuckets     = {:12}]\n", buckets.size(), 1 << LogLinearAxis::kBits);
   return text;
 }
 

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <map>
 #include <set>
+
+#include <fmt/format.h>
 
 #include "core/base/has_element.hpp"
 #include "sim/common/util/json_writer.hpp"
@@ -17,9 +18,7 @@ namespace {
 constexpr int kTimeDigits = 7, kValueDigits = 5;
 
 JsonText rounded(double number, int digits) {
-  char text[32];
-  std::snprintf(text, sizeof text, "%.*g", digits, number);
-  return {std::isfinite(number) ? text : "null"};
+  return {std::isfinite(number) ? fmt::format("{:.{}g}", number, digits) : "null"};
 }
 
 // The report has a dark theme, and its lag has the colour that the diagram gives it. So it gets the meaning of a

@@ -4,8 +4,9 @@
 #include <array>
 #include <cmath>
 #include <cstdint>
-#include <cstdio>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "sim/common/text/number_format.hpp"
 
@@ -43,10 +44,8 @@ std::string tick_label(double at, double step, double high) {
                             : high >= 1e-3 ? std::pair{1e-3, "ms"}
                                            : std::pair{1e-6, "us"};
   if (step >= unit * 0.999999 || at == 0) return time_label(at, step);
-  char text[48];
-  std::snprintf(text, sizeof text, "%.*f %s", static_cast<int>(std::ceil(-std::log10(step / unit) - 1e-6)), at / unit,
-                name);
-  return text;
+  const int decimals = static_cast<int>(std::ceil(-std::log10(step / unit) - 1e-6));
+  return fmt::format("{:.{}f} {}", at / unit, decimals, name);
 }
 
 std::vector<Tick> time_ticks(double high) {

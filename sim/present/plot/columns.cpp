@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <cstdlib>
+#include <iterator>
+
+#include <fmt/format.h>
 
 #include "core/base/invariant.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -48,9 +50,7 @@ Columns& Columns::number(double value) {
     text_ += "NaN";
     return *this;
   }
-  char digits[32];
-  // Emscripten's library has no std::to_chars for double.
-  text_.append(digits, static_cast<std::size_t>(std::snprintf(digits, sizeof digits, "%.15g", value)));
+  fmt::format_to(std::back_inserter(text_), "{:.15g}", value);
   return *this;
 }
 

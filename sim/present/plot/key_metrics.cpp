@@ -4,9 +4,10 @@
 #include <bit>
 #include <cmath>
 #include <cstdint>
-#include <cstdio>
 #include <limits>
 #include <set>
+
+#include <fmt/format.h>
 
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -197,9 +198,7 @@ std::string value_text(double value, const std::string& unit) {
   if (unit == "%") return value_text(value, "") + " %";
   if (unit == "records/s") return value_text(value, "") + "/s";
   if (value >= 100 || value == std::round(value)) return grouped(std::llround(value));
-  char text[32];
-  std::snprintf(text, sizeof text, "%.3g", value);
-  return text;
+  return fmt::format("{:.3g}", value);
 }
 
 std::vector<std::vector<std::string>> measured_lines(const std::vector<RunData>& runs) {

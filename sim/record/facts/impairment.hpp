@@ -19,11 +19,7 @@ struct Stamp {
   Instant at = kNever;
   std::uint64_t event = 0;
   bool known() const { return at != kNever; }
-  friend bool operator==(const Stamp&, const Stamp&) = default;
-  // Older versions of libc++ have no <=> for a time point.
-  friend std::strong_ordering operator<=>(const Stamp& a, const Stamp& b) {
-    return a.at == b.at ? a.event <=> b.event : a.at.time_since_epoch().count() <=> b.at.time_since_epoch().count();
-  }
+  friend auto operator<=>(const Stamp&, const Stamp&) = default;
 };
 
 /// The functions below define the classes of kinds. A new kind is in none of them until it is added there.

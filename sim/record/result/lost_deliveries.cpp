@@ -7,9 +7,7 @@ namespace kafkasim::sim {
 
 std::int64_t delivered_and_lost(const History& history, const Verdict& verdict, const GroupHistory& group) {
   std::int64_t records = 0;
-  for (const auto& entry : verdict.producers) {
-    const HostIndex host = entry.first;  // Clang 14 cannot capture a structured binding
-    const ProducerVerdict& judged = entry.second;
+  for (const auto& [host, judged] : verdict.producers) {
     if (judged.lost_records.empty()) continue;
     const ProducerHistory& producer = *history.producer(host);
     producer.payloads.each([&](PayloadId, const Payload& payload) {

@@ -232,8 +232,7 @@ class Filler {
       subject.group = spec.name;
       DeliveryFigures delivery;
       (spec.share() ? share_groups : groups).read(view_, verdict_, subject, delivery.values);
-      constexpr DeliveryFigures::Key kKeyOrder{"out_of_key_order"};  // Clang 14 crashes on a temporary here
-      if (!history->has_keys) delivery.values[kKeyOrder.row].reset();
+      if (!history->has_keys) delivery.values[DeliveryFigures::Key{"out_of_key_order"}.row].reset();
       delivery.set("delivered_and_lost", delivered_and_lost(view_.history(), verdict_, *history));
       delivery.has_several_partitions = history->partitions.size() > 1;
       for (const auto& [what, incident] : history->work)

@@ -201,13 +201,7 @@ const ConsumerDriver* View::consumer_driver(HostIndex host) const { return drive
 std::span<const ConsumerDriver> View::members(GroupId group) const {
   if (!group.known()) return {};
   const auto number = static_cast<std::size_t>(group.value());
-  // Emscripten's std::span takes pointers, but no iterators.
-  const ConsumerDriver* const begin = world_->consumers.data();
-  const ConsumerDriver* const end = begin + world_->consumers.size();
-  const ConsumerDriver* const first =
-      std::partition_point(begin, end, [number](const ConsumerDriver& driver) { return driver.group < number; });
-  return {first,
-          std::partition_point(first, end, [number](const ConsumerDriver& driver) { return driver.group == number; })};
+  return std::ranges::equal_range(world_->consumers, number, {}, &ConsumerDriver::group);
 }
 
 const GroupSpec* View::group_spec(std::string_view name) const {

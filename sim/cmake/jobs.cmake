@@ -1,0 +1,33 @@
+# The number of compilers that run at the same time. `cmake -P sim/cmake/jobs.cmake` prints it.
+
+# Sets `out` to the number of compilers that fit into memory, or the number of cores if that is smaller.
+function(kafkasim_default_jobs out)
+  set(megabytes_per_compiler 1800)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND KAFKASIM_UNITY AND KAFKASIM_UNIT_SIZE EQUAL 0)
+    set(megabytes_per_compiler 3600)
+  endif()
+  cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
+  cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+  if(EXISTS /sys/fs/cgroup/memory.max)  # the limit of a container
+    file(STRINGS /sys/fs/cgroup/memory.max limit REGEX "^[0-9]+$")
+    if(limit)
+      math(EXPR limit "${limit} / 1048576")
+      if(limit LESS megabytes)
+        set(megabytes ${limit})
+      endif()
+    endif()
+  endif()
+  math(EXPR jobs "${megabytes} / ${megabytes_per_compiler}")
+  if(jobs GREATER cores)
+    set(jobs ${cores})
+  endif()
+  if(jobs LESS 1)
+    set(jobs 1)
+  endif()
+  set(${out} ${jobs} PARENT_SCOPE)
+endfunction()
+
+if(CMAKE_SCRIPT_MODE_FILE)
+  kafkasim_default_jobs(jobs)
+  execute_process(COMMAND ${CMAKE_COMMAND} -E echo ${jobs})
+endif()
