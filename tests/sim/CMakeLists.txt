@@ -17,7 +17,7 @@ kafkasim_unit_tests(sim
   commands/whatif/prefix_snapshot_test.cpp commands/why/answer_test.cpp common/text/catalogue_test.cpp
   common/text/message_test.cpp common/text/number_format_test.cpp common/util/json_value_test.cpp
   common/util/json_writer_test.cpp common/util/parallel_test.cpp common/util/strings_test.cpp
-  common/util/trace_file_test.cpp
+  common/util/subprocess_test.cpp common/util/trace_file_test.cpp
   present/files/artefacts_test.cpp present/files/result_directory_test.cpp present/page/page_test.cpp
   present/page/followed_test.cpp
   analysis/story/reactions_test.cpp present/plot/chart_test.cpp

@@ -1,23 +1,22 @@
 #include "sim/commands/report_server/engine_process.hpp"
 
+#include <fmt/format.h>
 #include <poll.h>
-#include <spawn.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <atomic>
 #include <cerrno>
 #include <chrono>
-#include <csignal>
+#include <optional>
 #include <stdexcept>
 #include <system_error>
+#include <utility>
 
 #include "sim/commands/report_server/engine_worker.hpp"
 #include "sim/commands/runner/exit_code.hpp"
 #include "sim/common/util/run_limits.hpp"
-
-extern char** environ;  // NOLINT(readability-redundant-declaration): only some systems declare it
+#include "sim/common/util/subprocess.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -58,42 +57,30 @@ class WorkerSlot {
   static inline std::atomic<int> taken_{0};
 };
 
-// Returns 0 or an error number. The worker gets its own process group, so that Ctrl-C reaches only the server.
-int spawn_engine_worker(std::string program, int socket, pid_t& pid) {
-  std::string option{kEngineWorkerOption};
-  std::string max_events = std::to_string(run_limits.max_events.load());
-  char* const arguments[] = {program.data(), option.data(), max_events.data(), nullptr};
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_adddup2(&actions, socket, STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, socket, STDOUT_FILENO);
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
-  const int error = posix_spawn(&pid, program.c_str(), &actions, &attributes, arguments, environ);
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
-  return error;
-}
-
 // A worker process. The destructor kills it.
 class EngineProcess {
  public:
   EngineProcess(const std::string& program, const RequestWatch& watch) : watch_{watch}, slot_{watch} {
     int ends[2] = {-1, -1};
-    const bool connected = ::socketpair(AF_UNIX, SOCK_STREAM, 0, ends) == 0;
-    const int error = connected ? spawn_engine_worker(program, ends[1], pid_) : errno;
+    const std::string problem = "cannot start " + program;
+    if (::socketpair(AF_UNIX, SOCK_STREAM, 0, ends) != 0)
+      throw std::system_error{errno, std::generic_category(), problem};
+    // The worker gets its own process group, so that Ctrl-C reaches only the server.
+    auto started =
+        Subprocess::start({program, std::string{kEngineWorkerOption}, std::to_string(run_limits.max_events.load())},
+                          {.input = ends[1], .output = ends[1], .group = ProcessGroup::own});
     ::close(ends[1]);
+    if (!started) {
+      ::close(ends[0]);
+      throw std::system_error{started.error(), problem};
+    }
+    process_.emplace(std::move(*started));
     socket_ = ends[0];
-    if (error == 0) return;
-    ::close(socket_);
-    throw std::system_error{error, std::generic_category(), "cannot start " + program};
   }
   EngineProcess(const EngineProcess&) = delete;
   EngineProcess& operator=(const EngineProcess&) = delete;
   ~EngineProcess() {
-    ::kill(pid_, SIGKILL);
-    ::waitpid(pid_, nullptr, 0);
+    process_.reset();
     ::close(socket_);
   }
 
@@ -108,7 +95,7 @@ class EngineProcess {
   }
 
   // Passes the progress lines on to the client. Throws if the worker fails.
-  std::string receive_response() const {
+  std::string receive_response() {
     std::string output;
     while (true) {
       wait_for(POLLIN);
@@ -132,24 +119,21 @@ class EngineProcess {
     while (::poll(&watched, 1, kWorkerPollMs) <= 0) watch_.check();
   }
 
-  // The process stays a zombie until the destructor runs, so that no other process can get its id.
-  void require_success() const {
-    siginfo_t end{};
-    ::waitid(P_PID, static_cast<id_t>(pid_), &end, WEXITED | WNOWAIT);
-    if (end.si_status == 0) return;
-    const std::string kind = end.si_code == CLD_EXITED ? "status " : "signal ";
-    throw std::runtime_error{"the simulator ended with " + kind + std::to_string(end.si_status)};
+  void require_success() {
+    if (const SubprocessEnd end = process_->wait(); end.number != 0)
+      throw std::runtime_error{
+          fmt::format("the simulator ended with {} {}", end.has_exited ? "status" : "signal", end.number)};
   }
 
   const RequestWatch& watch_;
   WorkerSlot slot_;
-  pid_t pid_ = 0;
+  std::optional<Subprocess> process_;
   int socket_ = -1;
 };
 
 std::string worker_response(const std::string& program, std::string_view request, const RequestWatch& watch) {
   try {
-    const EngineProcess process{program, watch};
+    EngineProcess process{program, watch};
     process.send_request(request);
     return process.receive_response();
   } catch (const RunStopped& stop) {

@@ -1,13 +1,13 @@
-# Utilities that know nothing about Kafka: files, JSON, UTF-8, logging and threads.
-if(NOT EMSCRIPTEN)  # the playground writes no trace files
+# Utilities that know nothing about Kafka: files, JSON, UTF-8, logging, threads and processes.
+if(NOT EMSCRIPTEN)  # the playground writes no trace files, and starts no processes
   set(zstd PkgConfig::ZSTD)
-  set(trace_file temporary_folder.cpp trace_file.cpp)
+  set(native subprocess.cpp temporary_folder.cpp trace_file.cpp)
 endif()
 kafkasim_module(util
   DEPENDS base
   USES nlohmann_json::nlohmann_json spdlog::spdlog ${zstd}
   HOT json_value.cpp json_writer.cpp strings.cpp utf8.cpp
-  SOURCES ${trace_file} files.cpp folder_lock.cpp input_files.cpp log_sink.cpp parallel.cpp thread.cpp)
+  SOURCES ${native} files.cpp folder_lock.cpp input_files.cpp log_sink.cpp parallel.cpp thread.cpp)
 kafkasim_files_alone(util version.cpp)
 target_compile_definitions(kafkasim_util PRIVATE KAFKASIM_VERSION="${PROJECT_VERSION}")
 

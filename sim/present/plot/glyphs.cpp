@@ -1,24 +1,41 @@
 #include "sim/present/plot/glyphs.hpp"
 
-#include <algorithm>
-#include <charconv>
-#include <cstdio>
-#include <memory>
+#include <fcntl.h>
+#include <unistd.h>
 
+#include <algorithm>
+#include <cerrno>
+#include <charconv>
+
+#include "sim/common/util/subprocess.hpp"
 #include "sim/common/util/utf8.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// Colour fonts and bitmap fonts are excluded, because gnuplot does not scale their glyphs.
-constexpr const char* kListFontsCommand = "fc-list ':scalable=true:color=false' --format '%{charset}\\n' 2>/dev/null";
 constexpr std::string_view kDefaultRanges =
     "20-7e a0-17f 384-38a 38c 38e-3a1 3a3-3ce 400-45f 2010-2015 2018-2022 2026 20ac";
 constexpr std::string_view kBox = "\xe2\x96\xaf";  // U+25AF
 
-struct ClosePipe {
-  void operator()(std::FILE* pipe) const { pclose(pipe); }
-};
+// Returns the ranges of each installed font. The text is empty without fc-list.
+std::string installed_ranges() {
+  int ends[2] = {-1, -1};
+  if (::pipe(ends) != 0) return "";
+  for (const int end : ends) ::fcntl(end, F_SETFD, FD_CLOEXEC);
+  // Colour fonts and bitmap fonts are excluded, because gnuplot does not scale their glyphs.
+  auto lister = Subprocess::start({"fc-list", ":scalable=true:color=false", "--format", "%{charset}\\n"},
+                                  {.error = "/dev/null", .output = ends[1]});
+  ::close(ends[1]);
+  std::string lists;
+  char buffer[1 << 14];
+  while (const ssize_t size = ::read(ends[0], buffer, sizeof buffer)) {
+    if (size < 0 && errno != EINTR) break;
+    if (size > 0) lists.append(buffer, size);
+  }
+  ::close(ends[0]);
+  if (lister) lister->wait();
+  return lists;
+}
 
 bool is_ascii_text(std::string_view text) {
   for (const char c : text)
@@ -41,12 +58,7 @@ bool read_range(std::string_view text, Glyphs::Range& range) {
 }  // namespace
 
 Glyphs Glyphs::installed() {
-  std::string lists;
-  if (const std::unique_ptr<std::FILE, ClosePipe> pipe{popen(kListFontsCommand, "r")}) {
-    char buffer[1 << 14];
-    while (const std::size_t size = std::fread(buffer, 1, sizeof buffer, pipe.get())) lists.append(buffer, size);
-  }
-  Glyphs found = listed(lists);
+  Glyphs found = listed(installed_ranges());
   return found.ranges_.empty() ? listed(kDefaultRanges) : found;
 }
 

@@ -1,7 +1,7 @@
 #include "sim/present/plot/gnuplot.hpp"
 
 #include <fcntl.h>
-#include <sys/wait.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -10,6 +10,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/subprocess.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -21,24 +22,23 @@ constexpr int kNotFound = 127;
 constexpr const char* kStderrFile = "said";
 constexpr std::uintmax_t kFullDisk = 1 << 20;  // with fewer free bytes, a failure is reported as a full disk
 
-// Returns the exit status of gnuplot.
+// Returns the exit status of gnuplot, or kNotFound.
 int run_gnuplot(const fs::path& folder, const std::string& script, const std::string& format,
                 const std::string& scripts) {
-  const pid_t child = fork();
-  if (child < 0) throw OutputError{std::string{"cannot start gnuplot: "} + std::strerror(errno)};
-  if (child == 0) {
-    // -d skips the user's initialization file, so that it cannot change the plots.
-    if (chdir(folder.c_str()) != 0) _exit(126);
-    if (const int descriptor = open(kStderrFile, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600); descriptor >= 0)
-      dup2(descriptor, STDERR_FILENO);
-    execlp("gnuplot", "gnuplot", "-d", "-c", script.c_str(), format.c_str(), scripts.c_str(),
-           static_cast<char*>(nullptr));
-    _exit(kNotFound);
+  SubprocessOptions options{.directory = folder};
+  // gnuplot also starts if a full disk has no room for this file, so that throw_plot_error() names the cause.
+  const int messages = ::open((folder / kStderrFile).c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  if (messages >= 0) options.error = messages;
+  // -d skips the user's initialization file, so that it cannot change the plots.
+  auto gnuplot = Subprocess::start({"gnuplot", "-d", "-c", script, format, scripts}, options);
+  if (messages >= 0) ::close(messages);
+  if (gnuplot) {
+    const SubprocessEnd end = gnuplot->wait();
+    return end.has_exited || end.number == 0 ? end.number : 128;
   }
-  int status = 0;
-  while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
-  }
-  return WIFEXITED(status) ? WEXITSTATUS(status) : 128;
+  if (gnuplot.error() == std::errc::resource_unavailable_try_again || gnuplot.error() == std::errc::not_enough_memory)
+    throw OutputError{fmt::format("cannot start gnuplot: {}", gnuplot.error().message())};
+  return kNotFound;
 }
 
 // gnuplot copies "&#x" and "]]>" into an SVG file, where they are markup. The data files have them in the octal form of

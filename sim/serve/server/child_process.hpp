@@ -1,13 +1,13 @@
 // A process that `kafkasim serve` or `kafkasim test` starts.
 #pragma once
 
-#include <sys/types.h>
 #include <filesystem>
-
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
+
+#include "sim/common/util/subprocess.hpp"
 
 namespace kafkasim::sim::wire {
 
@@ -36,7 +36,7 @@ class ChildProcess {
   bool has_descendants() const;
 
  private:
-  pid_t pid_ = 0;
+  std::optional<Subprocess> process_;  // it has a value once the constructor has returned
   bool has_own_group_;
   int lifeline_ = -1;  // a pipe whose other end only those processes have
   std::optional<std::string> outcome_;
