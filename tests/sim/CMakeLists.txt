@@ -1,6 +1,3 @@
-if(OPENSSL_FOUND)
-  set(security_tests serve/security/connection_test.cpp)
-endif()
 kafkasim_unit_tests(sim
   analysis/causes/causes_test.cpp analysis/claims/checker_test.cpp analysis/story/story_test.cpp
   analysis/claims/claim_corpus.cpp analysis/claims/false_sentences_test.cpp
@@ -40,7 +37,8 @@ kafkasim_unit_tests(sim
   serve/gateway/access_test.cpp
   serve/gateway/readers_test.cpp serve/gateway/real_groups_test.cpp serve/gateway/responses_test.cpp
   serve/gateway/settings_test.cpp
-  serve/gateway/verdict_test.cpp serve/server/feed_pace_test.cpp serve/wire/wire_test.cpp ${security_tests})
+  serve/gateway/verdict_test.cpp serve/server/feed_pace_test.cpp serve/wire/wire_test.cpp
+  serve/security/connection_test.cpp)
 kafkasim_unit_tests(run
   run/check/burrow_test.cpp run/check/compaction_test.cpp run/check/counts_test.cpp run/check/delivery_test.cpp
   run/disk/disk_queue_test.cpp run/figures/figures_test.cpp run/progress/progress_test.cpp

@@ -38,12 +38,11 @@ std::string help_examples(const std::vector<CommandExample>& examples) {
   return text;
 }
 
-std::vector<OptionHelp> command_rows(bool has_playground) {
+std::vector<OptionHelp> command_rows() {
   std::vector<OptionHelp> rows;
   for (const CommandText& command : command_texts()) {
     rows.push_back({std::string{command.name}, std::string{command.summary}});
-    if (command.name == "report" && has_playground)
-      rows.push_back({"playground", "Build and break a cluster in your browser"});
+    if (command.name == "report") rows.push_back({"playground", "Build and break a cluster in your browser"});
   }
   return rows;
 }
@@ -304,11 +303,10 @@ std::vector<CommandExample> program_examples() {
           {"See the options of a command", "kafkasim run --help"}};
 }
 
-std::string first_help_text(std::size_t columns, bool has_playground) {
-  const std::string_view names[] = {
-      "learn", "list", "new", "review", "run", "why", "plot", "report", has_playground ? "playground" : "explain",
-      "test"};
-  const std::vector<OptionHelp> commands = command_rows(has_playground);
+std::string first_help_text(std::size_t columns) {
+  const std::string_view names[] = {"learn", "list", "new",    "review",     "run",
+                                    "why",   "plot", "report", "playground", "test"};
+  const std::vector<OptionHelp> commands = command_rows();
   std::vector<OptionHelp> rows;
   for (const std::string_view name : names)
     rows.push_back(
@@ -322,9 +320,9 @@ std::string first_help_text(std::size_t columns, bool has_playground) {
          help_paragraphs("kafkasim help lists all commands, and kafkasim help COMMAND describes one.", columns);
 }
 
-std::string all_commands_text(std::size_t columns, bool has_playground) {
+std::string all_commands_text(std::size_t columns) {
   return "Usage: kafkasim COMMAND [ARGUMENTS]\n\n" + help_paragraphs(std::string{kProgramDescription}, columns) +
-         "\nCommands:\n" + help_table(command_rows(has_playground), columns) + "\nOptions:\n" +
+         "\nCommands:\n" + help_table(command_rows(), columns) + "\nOptions:\n" +
          help_table({{"-h, --help", "Print the main commands. After a command, print the help of that command."},
                      {"--version", "Print the version. `-V` is the short form."}},
                     columns) +

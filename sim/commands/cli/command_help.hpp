@@ -56,9 +56,9 @@ std::vector<CommandHelp> command_help();
 // These texts are wrapped to `columns`.
 
 /// The output of `kafkasim --help`: the ten commands that users need first. It fits a screen of 80 by 24 characters.
-std::string first_help_text(std::size_t columns, bool has_playground);
+std::string first_help_text(std::size_t columns);
 /// The output of `kafkasim help`.
-std::string all_commands_text(std::size_t columns, bool has_playground);
+std::string all_commands_text(std::size_t columns);
 /// The output of `kafkasim COMMAND --help`.
 std::string command_help_text(const CommandHelp& help, std::size_t columns);
 

@@ -15,12 +15,10 @@
 #include "sim/commands/cli/arguments/command_arguments.hpp"
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/interrupt.hpp"
-#include "sim/commands/report_server/http_server.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/text/renamed.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
-#include "sim/present/page/assets.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -189,8 +187,6 @@ std::string missing_scenario_text(const CLI::App& app) {
   return "";
 }
 
-bool has_playground() { return has_http_server() && !page::kAssets.d3.empty(); }
-
 std::size_t help_columns(const std::ostream& out) {
   return static_cast<std::size_t>(columns(out, STDOUT_FILENO, kColumns));
 }
@@ -212,7 +208,7 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
   describe(app, arguments);
   if (argc > 1 && argv[1] == std::string_view{"help"}) {
     if (argc == 2) {
-      out << all_commands_text(help_columns(out), has_playground());
+      out << all_commands_text(help_columns(out));
       return exit_code::holds;
     }
     const char* const words[] = {argv[0], argv[2], "--help"};  // "help why" is "why --help"
@@ -224,7 +220,7 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
     return run_command_line(static_cast<int>(words.size()), words.data(), out, err, in);
   }
   if (argc < 2) {  // a status that no script takes for a success
-    err << first_help_text(help_columns(out), has_playground());
+    err << first_help_text(help_columns(out));
     return exit_code::usage;
   }
   if (const std::string problem = unknown_command(app, argc, argv); !problem.empty()) {
@@ -254,8 +250,7 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
   } catch (const CLI::CallForHelp&) {
     const std::size_t width = help_columns(out);
     const std::vector<CLI::App*> commands = app.get_subcommands();
-    out << (commands.empty() ? first_help_text(width, has_playground())
-                             : command_help_text(help_of(*commands.front()), width));
+    out << (commands.empty() ? first_help_text(width) : command_help_text(help_of(*commands.front()), width));
     return exit_code::holds;
   } catch (const CLI::ParseError& error) {
     if (error.get_exit_code() == 0) return app.exit(error, out, err);  // --version

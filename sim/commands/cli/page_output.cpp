@@ -10,7 +10,6 @@
 namespace kafkasim::sim {
 
 OutputFile page_output(const std::filesystem::path& file, const char* option, const Terminal& terminal) {
-  require_d3();
   if (const std::string type = file.extension().string();
       !type.empty() && type.find("htm") == std::string::npos && type.find("HTM") == std::string::npos)
     terminal.err << "kafkasim: " << printable_line(say("warning.report-name", {{"name", file.string()}})) << "\n";

@@ -180,8 +180,6 @@ bool opens_as_exercise(const std::string& file, const ReportOptions& options) {
 }
 
 int serve_report(const ReportOptions& options, const Terminal& terminal) {
-  require_http_server();
-  require_d3();
   std::string html;
   if (options.source.empty()) {
     html = playground_html();

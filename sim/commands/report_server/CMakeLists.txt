@@ -3,12 +3,8 @@ kafkasim_module(report_server
   DEPENDS engine
   USES kafkasim_httplib
   SOURCES engine_process.cpp engine_worker.cpp)
-if(KAFKASIM_HAS_HTTPLIB)
-  kafkasim_files_alone(report_server http_server.cpp)
-  target_link_libraries(kafkasim_report_server PRIVATE kafkasim_httplib)
-else()
-  kafkasim_files_alone(report_server http_server_missing.cpp)
-endif()
+kafkasim_files_alone(report_server http_server.cpp)
+target_link_libraries(kafkasim_report_server PRIVATE kafkasim_httplib)
 if(KAFKASIM_SANITIZE OR KAFKASIM_SANITIZE_THREADS OR KAFKASIM_FUZZ)
   get_property(unit GLOBAL PROPERTY KAFKASIM_SOURCES_UNIT_OF_report_server)
   target_compile_definitions(${unit} PRIVATE KAFKASIM_SANITIZED)

@@ -127,10 +127,6 @@ void listen_until_interrupt(httplib::Server& server) {
 
 }  // namespace
 
-bool has_http_server() { return true; }
-
-void require_http_server() {}
-
 void serve_page(const std::string& html, int port, const EngineProcessOptions& engine, std::ostream& out,
                 std::ostream& err) {
   std::signal(SIGPIPE, SIG_IGN);  // a client or a worker can disconnect at any time

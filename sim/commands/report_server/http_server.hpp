@@ -12,10 +12,6 @@ namespace kafkasim::sim {
 /// What a served page has in place of the WebAssembly module.
 inline constexpr const char* kServedEngine = R"({"url":"engine"})";
 
-bool has_http_server();
-/// Throws OutputError if the program was built without cpp-httplib.
-void require_http_server();
-
 /// Prints the page's address to `out`, and serves until Ctrl-C. With port 0 the system chooses a port. Throws
 /// OutputError if the port is not available.
 void serve_page(const std::string& html, int port, const EngineProcessOptions& engine, std::ostream& out,

@@ -9,11 +9,8 @@ endif()
 
 file(GLOB_RECURSE page_files CONFIGURE_DEPENDS app/*.js app/*.css app/*.html app/d3.license)
 set(embed ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake)
-if(D3_JS)
-  list(APPEND page_files ${D3_JS})
-endif()
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/page_assets.cpp)
-add_custom_command(OUTPUT ${assets} DEPENDS ${page_files} ${embed} VERBATIM
+add_custom_command(OUTPUT ${assets} DEPENDS ${page_files} ${D3_JS} ${embed} VERBATIM
                    COMMAND ${CMAKE_COMMAND} -D OUT=${assets} -D D3=${D3_JS} -P ${embed})
 kafkasim_files_alone(page ${assets})
 set_source_files_properties(${assets} PROPERTIES COMPILE_OPTIONS -Wno-overlength-strings)

@@ -8,7 +8,7 @@ namespace kafkasim::sim::page {
 struct Assets {
   std::string_view page;     // HTML with placeholders such as {{TITLE}}
   std::string_view style;    // CSS
-  std::string_view d3;       // d3 with its licence; empty if the build found none
+  std::string_view d3;       // d3 with its licence
   std::string_view program;  // all JavaScript modules as one script
 };
 extern const Assets kAssets;

@@ -1,5 +1,4 @@
 #include "sim/present/page/page_file.hpp"
-#include "sim/common/util/output_error.hpp"
 
 #include <algorithm>
 
@@ -71,15 +70,7 @@ std::string page_document(const PageContents& contents) {
   return json.take();
 }
 
-void require_d3() {
-  if (page::kAssets.d3.empty())
-    throw OutputError{
-        "the HTML report needs d3 version 5, which was missing when kafkasim was built; install it (Debian: node-d3; "
-        "elsewhere: npm install -g d3@5) and build again"};
-}
-
 std::string page_html(const PageContents& contents, const std::string& title) {
-  require_d3();
   const page::Assets& assets = page::kAssets;
   std::string html;
   // The placeholders are replaced in one pass, because text from the user may look like a placeholder.

@@ -47,8 +47,6 @@ struct PageContents {
 
 /// Returns the data of a report as one JSON document. README.md in this directory describes the format.
 std::string page_document(const PageContents& contents);
-/// Throws OutputError if the program was built without d3.
-void require_d3();
 
 /// Returns the HTML file. Text from the user is escaped, so it never becomes markup.
 std::string page_html(const PageContents& contents, const std::string& title);

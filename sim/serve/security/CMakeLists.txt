@@ -3,9 +3,5 @@ kafkasim_module(security
   DEPENDS wire schema
   USES kafkasim_openssl
   SOURCES client_connection.cpp distinguished_name.cpp listeners.cpp password_mask.cpp sasl.cpp)
-if(OPENSSL_FOUND)
-  kafkasim_files_alone(security crypto.cpp)  # OpenSSL defines many macros
-  target_link_libraries(kafkasim_security PRIVATE kafkasim_openssl)
-else()
-  kafkasim_files_alone(security crypto_missing.cpp)
-endif()
+kafkasim_files_alone(security crypto.cpp)  # OpenSSL defines many macros
+target_link_libraries(kafkasim_security PRIVATE kafkasim_openssl)

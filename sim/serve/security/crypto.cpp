@@ -230,8 +230,6 @@ class OpenSslServer final : public TlsServer {
 
 }  // namespace
 
-void require_openssl() {}
-
 std::string random_bytes(std::size_t count) {
   std::string bytes(count, '\0');
   require(RAND_bytes(room_in(bytes), length_of(bytes)) == 1);

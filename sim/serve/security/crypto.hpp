@@ -1,5 +1,4 @@
-// The functions of OpenSSL that `serve` uses. In a build without OpenSSL, all of them throw what require_openssl()
-// does.
+// The functions of OpenSSL that `serve` uses.
 #pragma once
 
 #include <cstddef>
@@ -11,9 +10,6 @@
 #include <vector>
 
 namespace kafkasim::sim::wire {
-
-/// Throws OutputError in a build without OpenSSL.
-void require_openssl();
 
 enum class Digest : std::uint8_t { sha256, sha512 };
 

@@ -104,7 +104,6 @@ std::map<std::string, std::string> read_passwords(const std::string& file) {
 }
 
 void check_security_options(const SecurityOptions& options) {
-  if (security_protocol_of(options.protocol) != SecurityProtocol::plaintext) require_openssl();
   Users users;
   read_users(options.users, users);
   const KeyPair own = read_own_certificate(options);

@@ -17,7 +17,7 @@ namespace kafkasim::sim::wire {
 inline constexpr const char* kJavaConfigVariable = "KAFKASIM_JAVA_CONFIG";
 inline constexpr const char* kLibrdkafkaConfigVariable = "KAFKASIM_LIBRDKAFKA_CONFIG";
 
-/// Throws OutputError if an option is invalid, or if the build has no OpenSSL.
+/// Throws OutputError if an option is invalid.
 void check_security_options(const SecurityOptions& options);
 
 /// The passwords in the file of `--users`, by user. Empty without a file. Throws OutputError.

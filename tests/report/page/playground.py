@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs the browser tests of the playground with one browser and one server.
 
-Usage: playground.py PROGRAM server|wasm [SUITE...]     exits with 77 (skipped) without that engine
+Usage: playground.py PROGRAM server|wasm [SUITE...]     exits with 77 (skipped) without the wasm engine
 
 With KAFKASIM_QUICK, each suite runs a sample of its checks.
 """

@@ -37,8 +37,6 @@ def served(program: str, *source: str) -> Iterator[str]:
         try:
             address = server.stdout.readline().strip()
             error = "" if address else server.stderr.read()
-            if "cpp-httplib" in error:
-                skip(error)
             assert address, error
             yield address
         finally:
@@ -47,7 +45,7 @@ def served(program: str, *source: str) -> Iterator[str]:
 
 @contextlib.contextmanager
 def playground(program: str, engine: str) -> Iterator[str]:
-    """Yields the address of the playground with the engine "server" or "wasm". Skips the test without that engine."""
+    """Yields the address of the playground with the engine "server" or "wasm". Skips the test if it cannot run."""
     if resource.getrlimit(resource.RLIMIT_AS)[0] != resource.RLIM_INFINITY:
         skip("Chromium does not start where address space is limited (ulimit -v)")
     if engine == "server":

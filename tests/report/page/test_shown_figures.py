@@ -76,8 +76,6 @@ def plot_texts(result: Path, *options: str) -> list[str]:
 def report_runs(result: Path) -> list[dict[str, Any]]:
     page = result.parent / "report.html"
     process = subprocess.run(["kafkasim", "report", result, "-o", page], capture_output=True, text=True, check=False)
-    if "needs d3" in process.stderr:
-        pytest.skip("the program was built without d3")
     assert process.returncode == 0, process.stderr
     return json.loads(re.findall(r'id="data">(.*?)</script>', page.read_text(), re.DOTALL)[0])["runs"]
 

@@ -53,10 +53,7 @@ class Server:
         self.process = subprocess.Popen(command, cwd=cwd, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         self.url = urllib.parse.urlsplit(self.process.stdout.readline().strip())
         if not self.url.port:
-            errors = self.process.communicate()[1]
-            if "missing when kafkasim was built" in errors and self.process.returncode == 2:
-                pytest.skip(errors)
-            pytest.fail(errors)
+            pytest.fail(self.process.communicate()[1])
 
     def __enter__(self) -> Server:
         return self

@@ -35,26 +35,22 @@ TEST_CASE("the help of each command has its examples and options", "[cli]") {
   }
 }
 
-TEST_CASE("the help names each command, and the playground only if it is built", "[cli]") {
-  for (const bool has_playground : {false, true}) {
-    const std::string text = all_commands_text(80, has_playground);
-    CHECK(occurrences(text, "playground") == (has_playground ? 1 : 0));
-    for (const CommandText& command : command_texts())
-      CHECK(occurrences(text, "\n  " + std::string{command.name} + "  ") == 1);
-  }
+TEST_CASE("the help names each command and the playground", "[cli]") {
+  const std::string text = all_commands_text(80);
+  CHECK(occurrences(text, "playground") == 1);
+  for (const CommandText& command : command_texts())
+    CHECK(occurrences(text, "\n  " + std::string{command.name} + "  ") == 1);
   CHECK(occurrences(testing::run_cli({"help"}).out, "\n  shrink  ") == 1);
 }
 
 TEST_CASE("the first help screen has ten commands, and fits a small terminal", "[cli]") {
-  for (const bool has_playground : {false, true}) {
-    const std::string text = first_help_text(80, has_playground);
-    std::size_t commands = occurrences(text, "\n  playground  ");
-    for (const CommandText& command : command_texts())
-      commands += occurrences(text, "\n  " + std::string{command.name} + "  ");
-    CHECK(commands == 10);
-    CHECK(occurrences(text, "\n  review  ") == 1);
-    CHECK(occurrences(text, "\n") < 24);
-  }
+  const std::string text = first_help_text(80);
+  std::size_t commands = occurrences(text, "\n  playground  ");
+  for (const CommandText& command : command_texts())
+    commands += occurrences(text, "\n  " + std::string{command.name} + "  ");
+  CHECK(commands == 10);
+  CHECK(occurrences(text, "\n  review  ") == 1);
+  CHECK(occurrences(text, "\n") < 24);
   CHECK(testing::run_cli({}).err == testing::run_cli({"--help"}).out);
 }
 

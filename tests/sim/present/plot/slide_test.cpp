@@ -284,7 +284,6 @@ TEST_CASE("plot of a scenario names its picture, and replaces only its own", "[p
 TEST_CASE("report accepts a scenario", "[plot][soak]") {
   const testing::Scratch folder;
   const auto written = testing::run_cli({"report", folder.write(kHealthy), "-o", folder.path("page.html")});
-  if (written.err.find("d3") != std::string::npos) return;
   REQUIRE(written.code == 0);
   CHECK(read_file(folder.path("page.html")).find("</html>") != std::string::npos);
 }
