@@ -16,7 +16,6 @@
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/common/text/renamed.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/terminal/shell_text.hpp"
@@ -166,7 +165,6 @@ std::string unknown_command(const CLI::App& app, int argc, const char* const* ar
     known.push_back(command->get_name());
   known.insert(known.end(), {"playground", "help"});
   if (std::find(known.begin(), known.end(), word) != known.end()) return {};
-  if (std::string removed = removed_name_error(NameKind::command, word); !removed.empty()) return removed;
   std::error_code error;
   const bool file = std::filesystem::exists(word, error);
   return "unknown command '" + word + "'" +

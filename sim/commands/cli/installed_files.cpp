@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/common/text/renamed.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -110,12 +109,6 @@ std::string short_name(const std::string& file) {
   return file;
 }
 
-void reject_merged_lesson(const std::string& name) {
-  if (const std::string removed = removed_name_error(NameKind::lesson, fs::path{name}.stem().string());
-      !removed.empty())
-    throw OutputError{removed};
-}
-
 std::string scenario_file(const std::string& name) {
   std::error_code error;
   if (fs::exists(name, error) || name.empty() || name == "-" || name.front() == '/' || name.front() == '.') return name;
@@ -125,9 +118,7 @@ std::string scenario_file(const std::string& name) {
   const fs::path root = shipped("scenarios");
   if (place) {
     const fs::path file = root / name.substr(10);
-    if (fs::exists(file, error)) return file.string();
-    reject_merged_lesson(name);
-    return name;
+    return fs::exists(file, error) ? file.string() : name;
   }
   const std::string wanted = name.ends_with(".yaml") ? name : name + ".yaml";
   std::vector<std::string> known;
@@ -135,7 +126,6 @@ std::string scenario_file(const std::string& name) {
     if (entry.path().filename() == wanted) return entry.path().string();
     if (entry.path().extension() == ".yaml") known.push_back(entry.path().stem().string());
   }
-  reject_merged_lesson(name);
   if (name.find('.') != std::string::npos) return name;
   std::string advice = similar_file_hint(name);
   if (const auto near = nearest(name, known); near && advice.empty()) advice = "; did you mean '" + *near + "'?";

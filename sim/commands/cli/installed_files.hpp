@@ -21,9 +21,6 @@ std::string page_engine();
 /// ("scenarios/durability/..."); what is a file, or means none, stays as it is.
 std::string scenario_file(const std::string& name);
 
-/// Throws OutputError with the successor if the name or the path is that of a lesson that was merged into another one.
-void reject_merged_lesson(const std::string& name);
-
 /// Whether the file is in the folder of the shipped scenarios.
 bool is_shipped_scenario(const std::string& file);
 

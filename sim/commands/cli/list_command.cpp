@@ -84,7 +84,6 @@ int list_command(const std::vector<std::string>& words, bool all, const Terminal
       });
   std::string question;
   for (const std::string& word : query) question += (question.empty() ? "" : " ") + word;
-  reject_merged_lesson(question);
   const std::vector<Lesson> catalogue = recordings ? shipped_recordings() : shipped_lessons();
   std::vector<Lesson> hits = search_lessons(catalogue, query);
   const bool by_chapter = query.empty() || (!hits.empty() && question == hits.front().file.folder);

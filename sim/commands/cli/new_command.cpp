@@ -36,7 +36,6 @@ fs::path shipped_file_named(const std::string& lesson) {
     if (entry.path().stem() == name) return entry.path();
     known.push_back(entry.path().stem().string());
   }
-  reject_merged_lesson(name);
   const std::optional<std::string> similar = nearest(name, known);
   throw OutputError{"there is no lesson " + in_quotes(lesson) +
                     (similar ? "; did you mean " + in_quotes(*similar) + "?"

@@ -9,7 +9,6 @@
 #include "core/base/time.hpp"
 #include "sim/analysis/causes/operations/store_counts.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/common/text/renamed.hpp"
 #include "sim/record/result/start_up.hpp"
 #include "sim/record/result/table/measurements.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -327,7 +326,6 @@ ParsedSubject read_subject(std::string_view text) {
       asked.client = word.substr(open + 1, word.size() - open - 2);
     return {asked, ""};
   }
-  if (std::string removed = removed_figure_error(word); !removed.empty()) return {asked, std::move(removed)};
   std::vector<std::string> words = subject_words();
   for (const FigureRow& row : figure_rows())
     if (row.why && row.presence != RowPresence::detail)

@@ -7,5 +7,4 @@ kafkasim_module(text
     catalogue_mirror.cpp catalogue_operations.cpp catalogue_outside.cpp catalogue_quotas.cpp catalogue_labels.cpp
     catalogue_schemas.cpp catalogue_security.cpp catalogue_shares.cpp catalogue_story.cpp catalogue_summary.cpp
     catalogue_list.cpp catalogue_pictures.cpp catalogue_short.cpp
-    catalogue_problems.cpp catalogue_test.cpp catalogue_warnings.cpp catalogue_why.cpp number_format.cpp
-    renamed.cpp)
+    catalogue_problems.cpp catalogue_test.cpp catalogue_warnings.cpp catalogue_why.cpp number_format.cpp)

@@ -4,7 +4,6 @@
 #include <set>
 #include <utility>
 
-#include "sim/common/text/renamed.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/present/plot/chart/chart_builder.hpp"
@@ -104,8 +103,6 @@ void check_slide_options(const SlideOptions& options) {
     throw OutputError{"--to must be later than the start of the time axis"};
   for (const std::string& name : options.plots) {
     const PlotName* plot = find_plot(name);
-    if (const std::string removed = removed_name_error(NameKind::plot, name); !removed.empty())
-      throw OutputError{"--plot: " + removed};
     if (plot == nullptr && name != "overview" && name != kMetricPlots)
       throw OutputError{"--plot: there is no plot '" + name + "'; kafkasim plot --help lists them"};
     if ((plot != nullptr ? plot->alone : name == "overview") && options.plots.size() > 1)

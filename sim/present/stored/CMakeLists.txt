@@ -4,4 +4,4 @@ kafkasim_module(stored
   USES nlohmann_json::nlohmann_json
   SOURCES stored_documents.cpp stored_run.cpp stored_scenario.cpp
     older/figures.cpp older/json_edits.cpp older/metric_names.cpp older/names.cpp older/pictures.cpp
-    older/problems.cpp older/scenario_text.cpp)
+    older/problems.cpp older/renamed.cpp older/scenario_text.cpp)

@@ -3,7 +3,6 @@
 #include <cctype>
 
 #include "core/base/error_names.hpp"
-#include "sim/common/text/renamed.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/latency_split.hpp"
@@ -427,10 +426,6 @@ std::vector<std::string> calls_of(const Name& row) {
 std::optional<BoundName> bind_name(const Expression& call, const Scenario& scenario, ParseError& error) {
   const std::vector<const Name*> rows = find_names(call.text);
   if (rows.empty()) {
-    if (std::string removed = removed_figure_error(call.text); !removed.empty()) {
-      error = {call.column, std::move(removed)};
-      return std::nullopt;
-    }
     const std::string fix = statistic_hint(call);
     std::vector<std::string> names = all_names();
     for (const Name& row : figure_metrics()) names.emplace_back(row.name);
@@ -469,9 +464,6 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
     error = {call.column, std::move(unknown)};
     return std::nullopt;
   }
-  if (const Renamed* row = find_renamed(NameKind::metric, call.text);
-      scenario.outside && row != nullptr && row->scope == "application")
-    calls += ", or " + std::string{row->new_name} + "(APPLICATION)";
   if (!share_group.empty()) {
     error = {call.column,
              "'" + call.text + "' is not defined for the share group '" + share_group +

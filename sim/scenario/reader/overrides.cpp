@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/common/text/renamed.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/member_count.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
@@ -128,9 +127,6 @@ std::string path_for_word(const Step& step, std::string_view word) {
 
 void unknown_step(Diagnostics& diagnostics, const Step& step, std::string_view rest, bool below_names,
                   const Place& place) {
-  if (const std::string removed = removed_name_error(NameKind::scenario_key, step.pattern + "/" + std::string{rest});
-      !removed.empty())
-    return diagnostics.error(place, removed);
   std::vector<std::string> known;
   if (below_names)
     for (const Field& field : step.node->fields) known.push_back(field.key);

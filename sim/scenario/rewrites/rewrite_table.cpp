@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/base/has_element.hpp"
-#include "sim/common/text/renamed.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/literals/other_words.hpp"
@@ -237,7 +236,6 @@ Rewrites extreme_of_metric(const ErrorSite& site) {
   if (site.scalar.is_key || !site.value.touches(at)) return {};
   const std::string rest = site.text({at, site.value.end});
   if (!rest.starts_with("max_") && !rest.starts_with("min_")) return {};
-  if (!removed_figure_error(rest).empty()) return {};  // its successor can have another meaning than the rewrite
   std::size_t end = std::min(rest.find_first_not_of(kKeyCharacters), rest.size());
   if (rest[end] == '(') end = std::min(rest.find(')'), rest.size() - 1) + 1;
   return {replacing(site, {at, at + end}, rest.substr(0, 3) + "(" + rest.substr(4, end - 4) + ")",

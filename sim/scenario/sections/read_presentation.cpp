@@ -1,7 +1,6 @@
 // Reads the keys `plots`, `labels` and `step`, which change only how a result is shown.
 #include <vector>
 
-#include "sim/common/text/renamed.hpp"
 #include "sim/scenario/model/plot_names.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
@@ -23,9 +22,7 @@ void read_plots(Context& context, const Node& node, Scenario& scenario) {
   for (const Node* item : items) {
     const PlotName* plot = item->is_text() ? find_plot(item->text) : nullptr;
     const bool is_metric = item->is_map() || (item->is_text() && item->text.find('(') != std::string::npos);
-    if (const std::string removed = removed_name_error(NameKind::plot, item->text); !removed.empty())
-      context.error(item->place, removed);
-    else if (plot == nullptr && !is_metric)
+    if (plot == nullptr && !is_metric)
       context.error(item->place, "an item of 'plots' must be one of: " + plot_names(false) + ", " + plot_names(true) +
                                      ", or a metric such as lag(GROUP)");
     else if (plot != nullptr && plot->alone && items.size() > 1)

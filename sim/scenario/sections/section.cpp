@@ -1,5 +1,4 @@
 #include "sim/scenario/sections/section.hpp"
-#include "sim/common/text/renamed.hpp"
 #include "sim/scenario/literals/other_words.hpp"
 #include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/schema/key_search.hpp"
@@ -151,12 +150,6 @@ void SectionReader::check_keys() {
 }
 
 void SectionReader::unknown_key(const Field& field) const {
-  if (!allowed_.empty()) {
-    const std::string_view sibling = allowed_.front()->path;
-    const std::string path = std::string{sibling.substr(0, sibling.rfind('/') + 1)} + field.key;
-    if (const std::string removed = removed_name_error(NameKind::scenario_key, path); !removed.empty())
-      return context_.error(field.place, removed);
-  }
   std::vector<std::string> names;
   for (const Option* known : allowed_)
     if (known->modelled) names.emplace_back(known->key());

@@ -6,7 +6,6 @@
 #include "core/base/stable_order.hpp"
 #include "sim/commands/sweep/axis.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/common/text/renamed.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -60,8 +59,6 @@ std::string parse_error_text(const CLI::App& app, const CLI::ParseError& error) 
   const CLI::App& command = commands.empty() || !app.remaining().empty() ? app : *commands.front();
   std::string text = error.what();
   const std::string option = unknown_option(app);
-  if (std::string removed = removed_name_error(NameKind::flag, option, command.get_name()); !removed.empty())
-    return removed;
   if (!option.empty())
     text = "unknown option '" + option + "'" + option_advice(app, command, option);
   else if (error.get_exit_code() == static_cast<int>(CLI::ExitCodes::ExtrasError) && app.remaining_size(true) > 0)

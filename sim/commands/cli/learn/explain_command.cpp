@@ -11,7 +11,6 @@
 #include "sim/commands/cli/lessons.hpp"
 #include "sim/commands/search/words.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/common/text/renamed.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/terminal/drill_text.hpp"
 #include "sim/run/metrics/metric_table.hpp"
@@ -111,9 +110,6 @@ int explain_command(const std::vector<std::string>& words, const Terminal& termi
   if (word.starts_with("org.apache.kafka.") && word.find(' ') == std::string::npos) word.erase(0, word.rfind('.') + 1);
   // The summary can add clients to a label.
   const FigureRow* figure = find_figure(word);
-  // A plain word, such as "backlog", can also be a term of Kafka.
-  if (const std::string removed = removed_figure_error(word); !removed.empty() && word.find_first_of("_,") != word.npos)
-    throw OutputError{removed};
   if (figure != nullptr && (word.find(' ') != std::string::npos || find_names(word).empty() ||
                             find_names(word).front()->figure != Figure::none))
     word = figure->label;

@@ -22,7 +22,7 @@ std::string first_word(std::string_view text) {
 
 std::string new_name(NameKind kind, const std::string& name, std::string_view role) {
   const Renamed* row = find_renamed(kind, name, role);
-  return row == nullptr || row->new_name.empty() ? name : std::string{row->new_name};
+  return row == nullptr ? name : std::string{row->new_name};
 }
 
 std::string MetricNames::of(NameKind kind, const std::string& name, const std::string& client) const {

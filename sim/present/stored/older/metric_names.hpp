@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/common/text/renamed.hpp"
+#include "sim/present/stored/older/renamed.hpp"
 
 namespace kafkasim::sim::older {
 

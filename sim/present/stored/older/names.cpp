@@ -47,7 +47,7 @@ void take_fields(Json& json, const FieldPath& path, std::size_t depth, MovedFiel
 void move_fields(Json& document, const std::string& file) {
   std::vector<MovedField> moved;
   for (const Renamed& row : renamed_names())
-    if (row.kind == NameKind::json_field && row.has_scope(file) && !row.new_name.empty())
+    if (row.kind == NameKind::json_field && row.has_scope(file))
       take_fields(document, field_path(row.old_name), 0, {&row, {}, {}}, moved);
   for (MovedField& field : moved) {
     Json* place = &document;

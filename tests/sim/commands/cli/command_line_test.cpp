@@ -379,12 +379,7 @@ TEST_CASE("list shows the chapters on one screen, and the museum on request", "[
   CHECK(run({"list", "museum"}).out.find("C01-controller-failover") != std::string::npos);
 }
 
-TEST_CASE("the name of a merged lesson gets an error with the lesson that stays", "[cli][lessons]") {
-  for (const std::string name : {"do-it-once", "do-it-once.yaml", "scenarios/groups/do-it-once.yaml"})
-    for (const std::string command : {"check", "list", "new"}) {
-      CHECK(run({command, name}).code == exit_code::usage);
-      CHECK(run({command, name}).err.find("'table-of-seen-ids'") != std::string::npos);
-    }
+TEST_CASE("an unknown lesson gets an error", "[cli][lessons]") {
   CHECK(run({"check", "do-it"}).err.find("there is no file or lesson") != std::string::npos);
 }
 

@@ -1,4 +1,4 @@
-"""Each removed name gets an error with its successor, and the changelog's command updates a scenario.
+"""Each old name of stored data has a successor, and the changelog's command updates a scenario.
 
 The program must be on the PATH.
 """
@@ -11,10 +11,8 @@ import subprocess
 import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parents[4]
-ROW = re.compile(r'^KAFKASIM_RENAMED\((\w+), "([^"]*)", "([^"]*)",\s+"([^"]*)"(, kReused)?', re.MULTILINE)
-REMOVED = [(kind, scope, old, new)
-           for kind, scope, old, new, reused in ROW.findall((ROOT / "sim/common/text/renamed.inc").read_text())
-           if not reused]
+ROW = re.compile(r'^KAFKASIM_RENAMED\((\w+), "[^"]*", "[^"]*",\s+"([^"]*)"', re.MULTILINE)
+SUCCESSORS = ROW.findall((ROOT / "sim/present/stored/older/renamed.inc").read_text())
 SCENARIO = """name: test
 start: warm
 duration: 20s
@@ -34,34 +32,10 @@ def kafkasim(*words):
     return subprocess.run(["kafkasim", *words], capture_output=True, text=True, stdin=subprocess.DEVNULL, timeout=60)
 
 
-def commands_with(kind, scope, name):
-    """The command lines in which a user can write a name."""
-    figure = [["check", "s.yaml", "--set", f"show=[{name}(g)]"], ["why", "s.yaml", name]]
-    if name == "rebalances_with_start_up":  # `why` reads it as the label "rebalances, with start-up"
-        figure.pop()
-    return {
-        "command": [[name]],
-        "flag": [[command, "s.yaml", name, "all"] for command in scope.split()],
-        "lesson": [["run", name]],
-        "metric": figure,
-        "figure_name": figure,
-        "figure_label": [["why", "s.yaml", name], ["explain", name]],
-        "plot": [["check", "s.yaml", "--set", f"plots=[{name}]"], ["plot", "s.yaml", "--plot", name]],
-        "scenario_key": [["check", "s.yaml", "--set", name.replace("*", "g").replace("/", ".") + "=1s"]],
-    }.get(kind, [])
-
-
-@pytest.mark.parametrize(("kind", "scope", "old", "new"), [row for row in REMOVED if commands_with(*row[:3])])
-def test_a_removed_name_gets_an_error_with_its_successor(kind, scope, old, new):
-    for words in commands_with(kind, scope, old):
-        done = kafkasim(*words)
-        assert done.returncode == 2, words
-        assert (f"{new.rpartition('/')[2]}'" if new else "was removed") in done.stderr, words
-
-
 def test_each_successor_exists():
     metrics, lessons = kafkasim("metrics").stdout + kafkasim("metrics", "figures").stdout, kafkasim("list", "--all")
-    for kind, _, _, new in REMOVED:
+    assert SUCCESSORS
+    for kind, new in SUCCESSORS:
         assert kind not in ("metric", "figure_name") or re.search(rf"\b{new}\(", metrics), new
         assert kind != "lesson" or new in lessons.stdout, new
 
