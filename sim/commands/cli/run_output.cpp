@@ -78,7 +78,6 @@ std::string RunOutput::publish(const std::vector<Result>& results) {
   const auto notify = [&](Message notice) {
     notices += (notices.empty() ? "" : "\n") + notice.set({"directory", options_.out}).text();
   };
-  if (!directory_.legacy_folder().empty()) notify({"run.out.moved", {{"target", directory_.legacy_folder().string()}}});
   if (!directory_.recording_folder().empty())
     notify({"run.out.recording", {{"target", directory_.recording_folder().string()}}});
   if (directory_.replaced_another()) notify({"run.out.replaced"});

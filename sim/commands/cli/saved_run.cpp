@@ -99,8 +99,7 @@ void save_run(const RunOptions& options, const SavedRun& saved, const std::vecto
 }
 
 void note_result_files(const fs::path& directory) {
-  std::vector<std::string> files = legacy_files(directory);
-  files.insert(files.end(), {FileList::kName, kJournalFile});
+  std::vector<std::string> files{FileList::kName, kJournalFile};
   for (const auto& [file, hash] : FileList::read(directory).files) files.push_back(file);
   for (const std::string& file : files)
     if (!file.ends_with(".png") && !file.ends_with(".svg") && !file.ends_with(".html")) note_input(directory / file);

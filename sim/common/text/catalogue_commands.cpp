@@ -59,7 +59,6 @@ constexpr Template kCommandTemplates[] = {
     {"run.single-run-options", "--events and --metrics apply to a single run; use --seed N instead of --seeds"},
     {"run.report.written", "HTML report: {file}"},
     {"run.report.truncated", "the HTML report shows the first {shown} of {runs} runs"},
-    {"run.out.moved", "{directory}: the results of an earlier kafkasim release were moved to {target}"},
     {"compare.not-repeatable",
      "{run}: has no event trace, and no saved scenario to repeat; write it again with kafkasim run FILE --trace "
      "--out DIR"},

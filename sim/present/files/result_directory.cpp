@@ -36,15 +36,13 @@ bool is_removable(const fs::path& directory, const FileList& list, const std::st
 }
 
 // Returns the files of `next` that must not be moved into place. An existing file with the same content is no conflict.
-std::vector<std::string> conflicting_files(const fs::path& directory, const FileList& old, const FileList& next,
-                                           const std::vector<std::string>& legacy) {
+std::vector<std::string> conflicting_files(const fs::path& directory, const FileList& old, const FileList& next) {
   std::vector<std::string> conflicts;
   for (const auto& [path, hash] : next.files) {
     std::error_code error;
     const fs::file_status status = fs::symlink_status(directory / path, error);
     if (status.type() == fs::file_type::not_found && has_plain_parents(directory, path)) continue;
-    const bool is_own = old.is_unchanged(directory, path) || std::binary_search(legacy.begin(), legacy.end(), path);
-    if (is_own && protection_of(directory / path, FileAuthor::kafkasim) == FileProtection::none) continue;
+    if (is_removable(directory, old, path)) continue;
     if (fs::is_regular_file(status) && has_plain_parents(directory, path) && hash_of(directory / path) == hash)
       continue;
     conflicts.push_back(path);
@@ -52,9 +50,8 @@ std::vector<std::string> conflicting_files(const fs::path& directory, const File
   return conflicts;
 }
 
-void require_no_conflicts(const fs::path& directory, const FileList& old, const FileList& next,
-                          const std::vector<std::string>& legacy) {
-  std::vector<std::string> conflicts = conflicting_files(directory, old, next, legacy);
+void require_no_conflicts(const fs::path& directory, const FileList& old, const FileList& next) {
+  std::vector<std::string> conflicts = conflicting_files(directory, old, next);
   if (conflicts.empty()) return;
   for (const std::string& name : conflicts)  // an input has a message of its own
     require_replaceable(directory / name, FileAuthor::kafkasim, "--out");
@@ -125,7 +122,7 @@ ResultDirectory::ResultDirectory(fs::path directory) : directory_{std::move(dire
   const FileList list = FileList::read(directory_);
   const auto result = list.files.find(kResult);
   if (result != list.files.end()) initial_result_hash_ = result->second;
-  has_result_ = result != list.files.end() || !legacy_files(directory_).empty();
+  has_result_ = result != list.files.end();
 }
 
 ResultDirectory::~ResultDirectory() {
@@ -159,7 +156,7 @@ void ResultDirectory::clean_up() const {
   }
   FileList next = FileList::read(ready);
   std::erase_if(next.files, [&](const auto& file) { return !fs::exists(ready / file.first); });
-  require_no_conflicts(directory_, FileList::read(directory_), next, {});
+  require_no_conflicts(directory_, FileList::read(directory_), next);
   install(directory_);
 }
 
@@ -182,11 +179,11 @@ FileList ResultDirectory::with_hashes(const std::vector<std::string>& files) con
 void ResultDirectory::check_conflicts(const std::vector<std::string>& files) const {
   if (std::count(files.begin(), files.end(), "run.json") > 0 && read_json(directory_ / "sweep.json")["format_version"])
     throw_output_error(directory_, "cannot write results there", "it has a sweep; choose another directory for --out");
-  require_no_conflicts(directory_, FileList::read(directory_), with_hashes(files), legacy_files(directory_));
+  require_no_conflicts(directory_, FileList::read(directory_), with_hashes(files));
 }
 
 std::vector<std::string> ResultDirectory::conflicts(const std::vector<std::string>& files) const {
-  return conflicting_files(directory_, FileList::read(directory_), with_hashes(files), legacy_files(directory_));
+  return conflicting_files(directory_, FileList::read(directory_), with_hashes(files));
 }
 
 FileList ResultDirectory::staged() const {
@@ -212,7 +209,7 @@ void ResultDirectory::move_into_place(bool replace) {
   const bool has_unlisted_inputs = replace && std::erase_if(old.files, is_kept) > 0;
   FileList next = staged();
   try {
-    require_no_conflicts(directory_, old, next, legacy_files(directory_));
+    require_no_conflicts(directory_, old, next);
   } catch (const OutputError& conflict) {  // a conflict appeared after check_conflicts(); keep the new result
     if (!replace) throw;
     const fs::path kept = unused_name(directory_, "new");
@@ -240,7 +237,6 @@ void ResultDirectory::move_into_place(bool replace) {
     if (same) fs::remove(staging_ / file.first);
     return same && !known.files.contains(file.first);
   });
-  move_legacy_files(next, replace);
   // Folders that existed before are not listed, so they are never removed.
   std::erase_if(next.folders, [&](const std::string& folder) {
     return !old.folders.contains(folder) && fs::exists(directory_ / folder);
@@ -276,22 +272,6 @@ void ResultDirectory::keep_recording() {
   if (error) fs::copy(journal, copy);
   recording_folder_ = unused_name(directory_, "earlier");
   fs::rename(copy, recording_folder_);
-}
-
-void ResultDirectory::move_legacy_files(const FileList& next, bool move_all) {
-  std::vector<std::string> files = legacy_files(directory_);
-  if (!move_all) std::erase_if(files, [&](const std::string& file) { return !next.files.contains(file); });
-  std::erase_if(files, [&](const std::string& file) { return is_input(directory_ / file); });
-  if (files.empty()) return;
-  legacy_folder_ = unused_name(directory_, "earlier");
-  for (const std::string& file : files) {
-    fs::create_directories((legacy_folder_ / file).parent_path());
-    fs::rename(directory_ / file, legacy_folder_ / file);
-  }
-  std::error_code ignored;  // only the folders that are now empty are removed
-  for (const std::string& file : files)
-    for (fs::path parent = fs::path{file}.parent_path(); !parent.empty(); parent = parent.parent_path())
-      fs::remove(directory_ / parent, ignored);
 }
 
 std::string ResultDirectory::with_final_paths(std::string text) const {

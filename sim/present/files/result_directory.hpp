@@ -50,9 +50,6 @@ class ResultDirectory {
   void publish() { move_into_place(true); }
   /// Moves the new files into place. Only files with the same names are replaced.
   void add() { move_into_place(false); }
-  /// The folder in DIR to which the files of release 0.1.0 were moved, or an empty path if there were none. These files
-  /// have no hashes and may have been modified, so they are not deleted.
-  const std::filesystem::path& legacy_folder() const { return legacy_folder_; }
   /// After publish(): the folder in DIR that now has the earlier recording of `serve`, or an empty path.
   const std::filesystem::path& recording_folder() const { return recording_folder_; }
   /// After publish(): the files of the earlier result that were kept because they were modified, relative to DIR.
@@ -68,9 +65,8 @@ class ResultDirectory {
   FileList with_hashes(const std::vector<std::string>& files) const;
   FileList staged() const;
   void keep_recording();
-  void move_legacy_files(const FileList& next, bool move_all);
 
-  std::filesystem::path directory_, staging_, legacy_folder_, recording_folder_;
+  std::filesystem::path directory_, staging_, recording_folder_;
   std::vector<std::filesystem::path>
       created_;                         // DIR and those of its parents that this object created, innermost first
   std::unique_ptr<FolderLock> staging_lock_;  // shows other processes that the staging folder is in use
@@ -81,8 +77,5 @@ class ResultDirectory {
   bool has_result_ = false;
   bool published_ = false;
 };
-
-/// Returns the sorted relative paths of the files that release 0.1.0 wrote into a directory. It wrote no FileList.
-std::vector<std::string> legacy_files(const std::filesystem::path& directory);
 
 }  // namespace kafkasim::sim

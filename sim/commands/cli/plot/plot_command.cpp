@@ -68,12 +68,10 @@ class Plotter {
   }
 
   void show(std::size_t done, std::size_t of) { progress_.show_runs(done, of, 0); }
-  // Where pictures of an earlier release went; "" = there were none.
   // `replace` also removes the unchanged pictures that were not drawn again.
-  std::string publish(bool replace) {
+  void publish(bool replace) {
     progress_.clear();
     replace ? output_.publish() : output_.add();
-    return output_.legacy_folder().string();
   }
   const std::vector<fs::path>& drawn() const { return drawn_; }
   // Pictures that were not drawn anew, relative.
@@ -109,8 +107,7 @@ int finish_plots(Plotter& plotter, bool whole, bool is_sweep, const std::string&
   }
   if (plotter.drawn().empty()) throw OutputError{directory + ": contains no data to plot"};
   // The directory of a sweep may have pictures with other values, which no longer match its runs.
-  if (const std::string aside = plotter.publish(is_sweep); !aside.empty())
-    terminal.err << "the plots from an earlier release were moved to " << aside << "\n";
+  plotter.publish(is_sweep);
   for (const std::string& picture : plotter.kept())
     terminal.err << printable_line((fs::path{directory} / picture).string())
                  << ": not replaced, because kafkasim did not write it or it was modified; move it to get a new plot\n";

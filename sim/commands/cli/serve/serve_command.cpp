@@ -92,7 +92,8 @@ class ServedRecording {
     SavedRun saved = save_scenarios(run, texts, directory_.path());
     saved.has_journal = true;
     save_run(run, saved, {}, directory_.path());
-    saved.written.emplace_back("run.json");
+    // A conflict with result.json would otherwise appear only after the session.
+    saved.written.insert(saved.written.end(), {"run.json", "result.json"});
     directory_.check_conflicts(saved.written);
   }
 

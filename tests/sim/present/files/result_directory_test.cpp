@@ -272,27 +272,18 @@ TEST_CASE("the leftovers of killed processes are published or removed", "[report
   CHECK(folder.state() == "a=3 b=3");
 }
 
-TEST_CASE("a result of the first release is recognized and moved aside instead of removed", "[report][disk]") {
+TEST_CASE("a result without a file list is neither replaced nor removed", "[report][disk]") {
   const TestDirectory folder;
-  folder.put("mine=x series/lag.csv=old series/mine.csv=x latency/produce.p.hgrm=old lag.svg=old");
+  folder.put("series/lag.csv=old lag.svg=old");
   write_file(folder.root() / "result.json", kOldResult);
   {
     ResultDirectory directory{folder.root()};
-    CHECK(directory.has_result());
-    directory.check_conflicts({"lag.svg"});
-    write(directory, "lag.svg=new");
-    directory.add();
-    CHECK(directory.legacy_folder() == folder.root() / "earlier-1");
-  }
-  CHECK(read_file(folder.root() / "earlier-1/lag.svg") == "old");
-  CHECK(read_file(folder.root() / "series/lag.csv") == "old");
-  {
-    ResultDirectory directory{folder.root()};
-    write(directory, "result.json=new");
+    CHECK_THROWS_AS(directory.check_conflicts({"result.json"}), OutputError);
+    CHECK(directory.conflicts({"lag.svg", "overview.svg"}) == std::vector<std::string>{"lag.svg"});
+    write(directory, "overview.svg=new");
     directory.publish();
   }
-  CHECK(folder.state() == "earlier-1/lag.svg=old earlier-2/latency/produce.p.hgrm=old earlier-2/result.json=" +
-                              kOldResult + " earlier-2/series/lag.csv=old mine=x result.json=new series/mine.csv=x");
+  CHECK(folder.state() == "lag.svg=old overview.svg=new result.json=" + kOldResult + " series/lag.csv=old");
 }
 
 TEST_CASE("the file list cannot name files outside the directory", "[report][disk]") {
