@@ -100,7 +100,14 @@ void save_run(const RunOptions& options, const SavedRun& saved, const std::vecto
 
 void note_result_files(const fs::path& directory) {
   std::vector<std::string> files{FileList::kName, kJournalFile};
-  for (const auto& [file, hash] : FileList::read(directory).files) files.push_back(file);
+  const FileList list = FileList::read(directory);
+  for (const auto& [file, hash] : list.files) files.push_back(file);
+  // Without a list, each data file can belong to the result.
+  if (std::error_code error; !list.files.contains("result.json") && fs::exists(directory / "result.json", error))
+    for (const auto& entry : fs::recursive_directory_iterator{directory, fs::directory_options::skip_permission_denied})
+      if (const fs::path type = entry.path().extension();
+          type == ".json" || type == ".csv" || type == ".hgrm" || type == ".zst")
+        note_input(entry.path());
   for (const std::string& file : files)
     if (!file.ends_with(".png") && !file.ends_with(".svg") && !file.ends_with(".html")) note_input(directory / file);
 }
