@@ -217,7 +217,7 @@ void write_words(JsonWriter& json) {
   for (const PlotName& plot : kPlotNames) plots.emplace_back(plot.name);
   for (int number = 0; number <= series_number(kNewestRelease); ++number) {
     const std::string name = std::to_string(number / 256) + "." + std::to_string(number % 256);
-    if (read_release(name).ok()) releases.push_back(name);
+    if (read_release(name).has_value()) releases.push_back(name);
   }
   json.key("words").record({{"plots", plots}, {"problems", subject_words()}, {"releases", releases}});
 }

@@ -131,10 +131,10 @@ std::pair<std::string, std::int64_t> topic_option(const std::string& option) {
   constexpr std::int64_t kMostPartitions = 1000;
   const std::string name = option.substr(0, option.find(':'));
   const auto count = read_integer(name == option ? std::to_string(kTestPartitions) : option.substr(name.size() + 1));
-  if (!wire::is_legal_topic_name(name) || !count.ok() || count.value < 1 || count.value > kMostPartitions)
+  if (!wire::is_legal_topic_name(name) || !count || *count < 1 || *count > kMostPartitions)
     throw OutputError{"--topic: '" + printable_line(option) +
                       "' is not NAME or NAME:PARTITIONS, such as invoices:3, with at most 1000 partitions"};
-  return {name, count.value};
+  return {name, *count};
 }
 
 Node base_scenario(const TestOptions& options) {

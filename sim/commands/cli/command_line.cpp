@@ -106,7 +106,7 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   forget_inputs();  // tests run many commands in one process
   take_seeds(arguments);
   std::optional<Duration> timeout;
-  if (!arguments.timeout.empty()) timeout = read_timeout(arguments.timeout).value;
+  if (!arguments.timeout.empty()) timeout = read_timeout(arguments.timeout).value_or(Duration{});
   if (arguments.report.serve && timeout) {  // it limits each request, not the server
     arguments.report.request_timeout = *timeout;
     timeout.reset();

@@ -105,7 +105,7 @@ void add_rule_changes(std::vector<Change>& changes, Release older, Release newer
 /// A name that read_release() reads as exactly this release.
 std::string exact_name(Release release) {
   const std::string name = release_name(release);
-  return read_release(name).value == release ? name : name + ".0";
+  return read_release(name) == release ? name : name + ".0";
 }
 
 /// The changes that `newer` has and `older` does not, ordered by kind and release.
@@ -222,13 +222,13 @@ int show_ticket(const RulesOptions& options, const Terminal& terminal) {
 int rules_command(const RulesOptions& options, const Terminal& terminal) {
   if (options.to.empty() && (options.from.starts_with("KIP-") || options.from.starts_with("KAFKA-")))
     return show_ticket(options, terminal);
-  const Read<Release> first = read_release(options.from);
-  const Read<Release> second = options.to.empty() ? Read<Release>{kDefaultRelease, {}} : read_release(options.to);
-  if (!first.ok() || !second.ok()) {
-    terminal.err << "kafkasim: error: " << printable_line(first.ok() ? second.problem : first.problem) << "\n";
+  const auto first = read_release(options.from);
+  const auto second = options.to.empty() ? kDefaultRelease : read_release(options.to);
+  if (!first || !second) {
+    terminal.err << "kafkasim: error: " << printable_line(first ? second.error() : first.error()) << "\n";
     return exit_code::usage;
   }
-  const Release older = std::min(first.value, second.value), newer = std::max(first.value, second.value);
+  const Release older = std::min(*first, *second), newer = std::max(*first, *second);
   const std::vector<Change> changes = changes_between(older, newer);
   if (options.json) {
     terminal.out << changes_json(changes, older, newer) << "\n";

@@ -125,17 +125,17 @@ int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant a
 }  // namespace
 
 int state_command(const WhyOptions& options, const Terminal& terminal) {
-  const Read<Duration> at = read_duration(options.at);
-  if (!at.ok()) return reject_state(terminal, "--at " + options.at + ": " + at.problem);
+  const auto at = read_duration(options.at);
+  if (!at) return reject_state(terminal, "--at " + options.at + ": " + at.error());
   const std::optional<InspectedRuns> runs = load_inspected(options, terminal, true);
   if (!runs) return exit_code::usage;
-  if (const Scenario& first = *runs->variants.front(); first.repeated_stop && at.value > *first.duration)
+  if (const Scenario& first = *runs->variants.front(); first.repeated_stop && *at > *first.duration)
     return reject_state(terminal, say("state.after-stop", {{"time", options.at}, {"stop", stop_time(first)}}));
   const std::vector<GroupSpec>& groups = runs->variants.front()->consumers;
   const bool share = std::any_of(groups.begin(), groups.end(),
                                  [&](const GroupSpec& group) { return group.share() && group.name == options.group; });
   const auto show = options.group.empty() || share ? show_state : describe_group;
-  return show(options, runs->variants.front(), kStart + at.value, terminal);
+  return show(options, runs->variants.front(), kStart + *at, terminal);
 }
 
 }  // namespace kafkasim::sim

@@ -484,9 +484,9 @@ class WhyCommand {
     if (std::optional<RecordName> record = parse_record_name(text)) return record;
     const std::size_t at = text.rfind('@');
     if (at == std::string::npos) throw OutputError{say("why.bad-record", {{"text", text}})};
-    const Read<std::int64_t> offset = read_integer(std::string_view{text}.substr(at + 1));
-    if (!offset.ok()) throw OutputError{say("why.bad-record", {{"text", text}})};
-    OffsetSearch search{text.substr(0, at), offset.value};
+    const auto offset = read_integer(std::string_view{text}.substr(at + 1));
+    if (!offset) throw OutputError{say("why.bad-record", {{"text", text}})};
+    OffsetSearch search{text.substr(0, at), *offset};
     Simulation simulation{scenario_};
     simulation.observe(&search);
     simulation.run();

@@ -14,16 +14,16 @@ constexpr std::int64_t kMillisecond = 1'000'000, kSecond = 1'000'000'000;
 // A number in the unit of the range: as it is written, or nanoseconds.
 std::optional<std::int64_t> range_number(const ExerciseSetting& setting, const std::string& text) {
   const std::string value = comparable_value(setting.path, text);
-  if (read_integer(setting.high).ok()) {
-    const Read<std::int64_t> number = read_integer(value);
-    return number.ok() ? std::optional{number.value} : std::nullopt;
+  if (read_integer(setting.high)) {
+    const auto number = read_integer(value);
+    return number ? std::optional{*number} : std::nullopt;
   }
-  const Read<Duration> time = read_duration(setting.path.ends_with(".ms") ? value + "ms" : value);
-  return time.ok() && time.value.count() % kMillisecond == 0 ? std::optional{time.value.count()} : std::nullopt;
+  const auto time = read_duration(setting.path.ends_with(".ms") ? value + "ms" : value);
+  return time && time->count() % kMillisecond == 0 ? std::optional{time->count()} : std::nullopt;
 }
 
 std::string range_text(const ExerciseSetting& setting, std::int64_t number) {
-  if (read_integer(setting.high).ok()) return std::to_string(number);
+  if (read_integer(setting.high)) return std::to_string(number);
   return number % kSecond == 0 ? std::to_string(number / kSecond) + "s" : std::to_string(number / kMillisecond) + "ms";
 }
 
@@ -69,7 +69,7 @@ std::string accepted_value(const ExerciseSetting& setting, const std::string& te
       return range_text(setting, *number);
   }
   const char* const form = !setting.choices.empty()          ? ""
-                           : read_integer(setting.high).ok() ? "a whole number from "
+                           : read_integer(setting.high) ? "a whole number from "
                                                              : "a duration in s or ms from ";
   throw OutputError{setting.name + " cannot be " + in_quotes(text) + " in this exercise; write " + form +
                     offered_values(setting)};
@@ -128,7 +128,7 @@ std::vector<std::string> sets_of(const Exercise& exercise, const Attempt& attemp
 
 std::int64_t cost_of(const Exercise& exercise, const Attempt& attempt) {
   std::int64_t cost = 0;
-  for (std::size_t i = 0; i < attempt.size(); ++i) cost += exercise.settings[i].price * read_integer(attempt[i]).value;
+  for (std::size_t i = 0; i < attempt.size(); ++i) cost += exercise.settings[i].price * read_integer(attempt[i]).value_or(0);
   return cost;
 }
 

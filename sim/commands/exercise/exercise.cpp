@@ -171,16 +171,16 @@ class ExerciseReader {
       setting.low = trimmed(values.text.substr(0, dots));
       setting.high = trimmed(values.text.substr(dots + 2));
     }
-    const bool is_range = read_integer(setting.high).ok()
-                              ? read_integer(setting.low).ok()
-                              : read_duration(setting.low).ok() && read_duration(setting.high).ok();
+    const bool is_range = read_integer(setting.high)
+                              ? read_integer(setting.low).has_value()
+                              : read_duration(setting.low) && read_duration(setting.high);
     if (setting.choices.empty() && !is_range)
       throw OutputError{"write a list of values, a map from names to values, or a range such as 1..12 or 100ms..5s"};
-    if (read_integer(setting.high).ok() ? read_integer(setting.low).value > read_integer(setting.high).value
-                                        : read_duration(setting.low).value > read_duration(setting.high).value)
+    if (read_integer(setting.high) ? read_integer(setting.low).value_or(0) > *read_integer(setting.high)
+                                        : read_duration(setting.low).value_or(0s) > read_duration(setting.high).value_or(0s))
       throw OutputError{"a range begins with its lower bound; write " + setting.high + ".." + setting.low};
     for (const std::string& bound : {setting.low, setting.high})
-      if (read_duration(bound).value % 1ms != Duration{}) throw OutputError{"a range must have whole milliseconds"};
+      if (read_duration(bound).value_or(0s) % 1ms != Duration{}) throw OutputError{"a range must have whole milliseconds"};
   }
 
   // A path that ends at the name of a properties file has that name as its value.
@@ -246,10 +246,10 @@ class ExerciseReader {
   }
 
   static std::int64_t amount_of(const std::string& text) {
-    const Read<std::int64_t> number = read_integer(text);
-    if (!number.ok() || number.value < 0 || number.value > kLargestAmount)
+    const auto number = read_integer(text);
+    if (!number || *number < 0 || *number > kLargestAmount)
       throw OutputError{"a budget, a price and each value with a price must be whole numbers from 0 to 1000000"};
-    return number.value;
+    return *number;
   }
 
   void read_budget(const Node& budget) {

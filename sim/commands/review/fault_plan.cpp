@@ -64,8 +64,7 @@ Duration last_time_in(const Node* node) {
   if (node == nullptr) return {};
   const std::size_t range = node->text.rfind(".."), blank = node->text.rfind(' ');
   const std::size_t start = range != std::string::npos ? range + 2 : blank + 1;
-  const Read<Duration> time = read_duration(node->text.substr(start));
-  return time.ok() ? time.value : Duration{};
+  return read_duration(node->text.substr(start)).value_or(Duration{});
 }
 
 // A scenario must not end before a fixed time of its timeline.

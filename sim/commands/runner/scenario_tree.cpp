@@ -107,8 +107,8 @@ Node seconds_node(Duration time) {
 
 std::optional<Duration> fixed_time(const Node* node) {
   if (node == nullptr || !node->is_text()) return std::nullopt;
-  const Read<Duration> time = read_duration(node->text);
-  return time.ok() ? std::optional{time.value} : std::nullopt;
+  const auto time = read_duration(node->text);
+  return time ? std::optional{*time} : std::nullopt;
 }
 
 void set_field(Node& map, std::string_view key, Node value) {
@@ -120,9 +120,9 @@ void set_field(Node& map, std::string_view key, Node value) {
 }
 
 std::string sample_file(const Node& node) {
-  const Read<Call> call = read_call(node.text);
-  const bool empirical = call.ok() && call.value.name == "empirical" && call.value.arguments.size() == 1;
-  return empirical ? std::string{call.value.arguments.front()} : "";
+  const auto call = read_call(node.text);
+  const bool empirical = call && call->name == "empirical" && call->arguments.size() == 1;
+  return empirical ? std::string{call->arguments.front()} : "";
 }
 
 }  // namespace kafkasim::sim

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <expected>
 #include <set>
 
 #include "sim/commands/sweep/unit_number.hpp"
@@ -15,20 +16,20 @@ namespace {
 
 using ValueTexts = std::vector<std::string>;
 
-Read<ValueTexts> linear_range(UnitNumber low, const UnitNumber& high, std::string_view step_text) {
+std::expected<ValueTexts, std::string> linear_range(UnitNumber low, const UnitNumber& high, std::string_view step_text) {
   std::optional<UnitNumber> step = read_unit_number(step_text);
   if (!step || step->amount == 0 || step->kind != low.kind)
-    return unreadable<ValueTexts>("the step must be above 0 and have a unit like the ends, as in 2s..12s step 500ms");
+    return std::unexpected("the step must be above 0 and have a unit like the ends, as in 2s..12s step 500ms");
   ValueTexts texts;
   for (std::int64_t i = 0; i <= (high.amount - low.amount) / step->amount && texts.size() <= kMaxCells; ++i)
     texts.push_back(amount_text(low.amount + i * step->amount, low));
-  return {texts, ""};
+  return texts;
 }
 
-Read<ValueTexts> geometric_range(const UnitNumber& low, const UnitNumber& high, std::string_view factor_text) {
+std::expected<ValueTexts, std::string> geometric_range(const UnitNumber& low, const UnitNumber& high, std::string_view factor_text) {
   const std::optional<UnitNumber> factor = read_unit_number(factor_text);
   if (!factor || !factor->suffix.empty() || factor->number() < 1.001 || low.amount == 0)
-    return unreadable<ValueTexts>("a range with a factor needs a start above 0 and a factor above 1, as in 1..64 x2");
+    return std::unexpected("a range with a factor needs a start above 0 and a factor above 1, as in 1..64 x2");
   const std::int64_t resolution = resolution_between(low, high);
   const std::int64_t first_step = low.amount / resolution, last_step = high.amount / resolution;
   ValueTexts texts;
@@ -37,24 +38,24 @@ Read<ValueTexts> geometric_range(const UnitNumber& low, const UnitNumber& high, 
     const std::string text = amount_text(std::llround(steps) * resolution, low);
     if (texts.empty() || texts.back() != text) texts.push_back(text);
   }
-  return {texts, ""};
+  return texts;
 }
 
 // Expands "A..B", "A..B step S" or "A..B xF". Any other text is a single value.
-Read<ValueTexts> expand_range(const std::string& piece) {
+std::expected<ValueTexts, std::string> expand_range(const std::string& piece) {
   const std::size_t dots = piece.find("..");
   std::optional<UnitNumber> low = dots == std::string::npos ? std::nullopt : read_unit_number(piece.substr(0, dots));
-  if (!low) return {{piece}, ""};
+  if (!low) return ValueTexts{piece};
   const std::size_t step = piece.find(" step ", dots), factor = piece.find(" x", dots);
   std::optional<UnitNumber> high = read_unit_number(piece.substr(0, std::min(step, factor)).substr(dots + 2));
   if (!high || !unify_kinds(*low, *high) || low->amount > high->amount)
-    return unreadable<ValueTexts>(in_quotes(piece) + " is not a range from a lower to a higher value, such as 1..8, " +
+    return std::unexpected(in_quotes(piece) + " is not a range from a lower to a higher value, such as 1..8, " +
                                   "2s..12s step 500ms or 1000/s..64000/s x2");
   if (step != std::string::npos) return linear_range(*low, *high, piece.substr(step + 6));
   if (factor != std::string::npos) return geometric_range(*low, *high, piece.substr(factor + 2));
   if (low->suffix.empty() && resolution_between(*low, *high) == low->kind->per_unit)
     return linear_range(*low, *high, "1");
-  return unreadable<ValueTexts>("the range " + in_quotes(piece) +
+  return std::unexpected("the range " + in_quotes(piece) +
                                 " needs a step or a factor, as in 2s..12s step 500ms or 1s..8s x2");
 }
 
@@ -68,21 +69,21 @@ std::string item_text(const Node& item) {
   return text;
 }
 
-Read<ValueTexts> value_texts(const Node& values) {
+std::expected<ValueTexts, std::string> value_texts(const Node& values) {
   ValueTexts texts;
   for (const Node& item : values.items) texts.push_back(item.kind == Node::Kind::nothing ? "" : item_text(item));
   if (values.is_text())
     for (const std::string& piece : split_values(values.text)) {
-      const Read<ValueTexts> range = expand_range(piece);
-      if (!range.ok()) return range;
-      texts.insert(texts.end(), range.value.begin(), range.value.end());
+      const auto range = expand_range(piece);
+      if (!range) return range;
+      texts.insert(texts.end(), range->begin(), range->end());
       if (texts.size() > kMaxCells) break;
     }
   if (texts.empty() || std::find(texts.begin(), texts.end(), "") != texts.end())
-    return unreadable<ValueTexts>("a value is missing; write a list such as [0, 5, 20] or a range such as 1..8");
+    return std::unexpected("a value is missing; write a list such as [0, 5, 20] or a range such as 1..8");
   if (texts.size() > kMaxCells)
-    return unreadable<ValueTexts>("a sweep can have at most 10,000 cells; use fewer values");
-  return {texts, ""};
+    return std::unexpected("a sweep can have at most 10,000 cells; use fewer values");
+  return texts;
 }
 
 // Finds a key of a `config` map in `node` whose value is private, such as a misspelled `ssl.key.password`.
@@ -169,10 +170,11 @@ void infer_kind(SweepAxis& axis, const std::vector<std::size_t>& valid_values) {
 }
 
 SweepAxis read_axis(const std::string& path, const Node& values, const Place& place, Diagnostics& diagnostics) {
-  const Read<ValueTexts> texts = value_texts(values);
-  std::string problem = axis_problem(path, texts.value);
-  if (problem.empty()) problem = texts.problem;
-  const SweepAxis axis = make_axis(path, texts.value);
+  const auto parsed = value_texts(values);
+  const ValueTexts texts = parsed.value_or(ValueTexts{});
+  std::string problem = axis_problem(path, texts);
+  if (problem.empty() && !parsed) problem = parsed.error();
+  const SweepAxis axis = make_axis(path, texts);
   std::set<std::string> seen;
   for (const SweepValue& value : axis.values)
     if (!seen.insert(canonical_text(value.text)).second && problem.empty())

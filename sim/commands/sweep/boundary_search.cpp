@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <expected>
 #include <set>
 
 #include "sim/commands/sweep/unit_number.hpp"
@@ -63,19 +64,19 @@ std::set<std::size_t> first_steps(const SweepDefinition& sweep, const std::vecto
 
 }  // namespace
 
-Read<std::string> boundary_values(const std::string& range, const std::string& precision) {
+std::expected<std::string, std::string> boundary_values(const std::string& range, const std::string& precision) {
   const std::size_t dots = range.find("..");
   std::optional<UnitNumber> low = read_unit_number(range.substr(0, dots));
   std::optional<UnitNumber> high = read_unit_number(dots == std::string::npos ? "" : range.substr(dots + 2));
   if (!low || !high || !unify_kinds(*low, *high) || low->amount >= high->amount)
-    return unreadable<std::string>("write PATH=LOW..HIGH with LOW below HIGH, such as timeline.pause.for=2s..12s");
+    return std::unexpected("write PATH=LOW..HIGH with LOW below HIGH, such as timeline.pause.for=2s..12s");
   const std::optional<UnitNumber> given = read_unit_number(precision);
   if (!precision.empty() && (!given || given->kind != low->kind || given->amount == 0))
-    return unreadable<std::string>("--precision must be above 0 and have a unit like the ends of the range");
+    return std::unexpected("--precision must be above 0 and have a unit like the ends of the range");
   const std::int64_t length = high->amount - low->amount;
   const std::int64_t step = given ? given->amount : default_precision(length, resolution_between(*low, *high));
   if (length / step >= std::int64_t{kMaxCells} - 1)
-    return unreadable<std::string>("the range has more than 10,000 values; use a larger --precision");
+    return std::unexpected("the range has more than 10,000 values; use a larger --precision");
   std::set<std::int64_t> amounts;
   if (!given && needs_geometric_steps(low->number(), high->number()))
     amounts = geometric_amounts(*low, *high);
@@ -84,16 +85,16 @@ Read<std::string> boundary_values(const std::string& range, const std::string& p
   amounts.insert({low->amount, high->amount});
   std::string text;
   for (const std::int64_t amount : amounts) text += (text.empty() ? "" : ",") + amount_text(amount, *low);
-  return {text, ""};
+  return text;
 }
 
 std::string boundary_expectation(const std::string& selection, const std::vector<ScenarioPtr>& variants) {
   const std::string text{trimmed(selection)};
-  if (const Read<std::int64_t> number = read_integer(text); number.ok()) {
+  if (const auto number = read_integer(text); number) {
     const std::vector<ExpectLine>& lines = variants.front()->expect;
-    if (number.value < 1 || number.value > std::ssize(lines))
+    if (*number < 1 || *number > std::ssize(lines))
       throw OutputError{"--of " + text + ": the list 'expect' has no such line; give the text of a condition"};
-    return lines[static_cast<std::size_t>(number.value) - 1].text;
+    return lines[static_cast<std::size_t>(*number) - 1].text;
   }
   if (text.find_first_of("<=>") != std::string::npos || text.find(" between ") != std::string::npos) return text;
   std::set<std::string> matches;

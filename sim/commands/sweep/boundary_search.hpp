@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <functional>
 #include <map>
 #include <string>
@@ -19,7 +20,7 @@ namespace kafkasim::sim {
 inline constexpr std::size_t kBoundarySteps = 9;
 
 /// Returns the values of the last axis for "LOW..HIGH", separated by commas. `precision` may be empty.
-Read<std::string> boundary_values(const std::string& range, const std::string& precision);
+std::expected<std::string, std::string> boundary_values(const std::string& range, const std::string& precision);
 
 /// Returns the text of the expectation that `--of` selects by its number or by a part of its text. Any other text with
 /// a comparison is a new expectation. Throws OutputError if the selection is not unique.

@@ -92,10 +92,10 @@ class RequestReader {
   void read_boundary_option(const std::string& option) {
     const std::string path = assigned_path(option);
     const Place place{"--boundary " + path};
-    const Read<std::string> texts =
+    const auto texts =
         boundary_values(option.substr(std::min(option.size(), path.size() + 1)), request_.precision);
-    if (!texts.ok()) return diagnostics_.error(place, texts.problem);
-    add_axis(path, scalar_node(texts.value), place);
+    if (!texts) return diagnostics_.error(place, texts.error());
+    add_axis(path, scalar_node(*texts), place);
     if (!sweep_.axes.back().is_numeric())
       diagnostics_.error(place, "the values of this path are not amounts; use --vary");
     sweep_.boundary = request_.expectation;
@@ -106,12 +106,12 @@ class RequestReader {
     if (node != nullptr) {
       const std::size_t dots = node->text.find("..");
       const bool range = dots != std::string::npos;
-      const Read<std::int64_t> first = read_integer(range ? node->text.substr(0, dots) : "1");
-      const Read<std::int64_t> last = read_integer(node->text.substr(range ? dots + 2 : 0));
-      if (!first.ok() || !last.ok() || first.value < 0 || first.value > last.value)
+      const auto first = read_integer(range ? node->text.substr(0, dots) : "1");
+      const auto last = read_integer(node->text.substr(range ? dots + 2 : 0));
+      if (!first || !last || *first < 0 || *first > *last)
         return diagnostics_.error(node->place, "'seeds' must be a count such as 30 or a range such as 1..30");
-      sweep_.first_seed = static_cast<std::uint64_t>(first.value);
-      sweep_.last_seed = static_cast<std::uint64_t>(last.value);
+      sweep_.first_seed = static_cast<std::uint64_t>(*first);
+      sweep_.last_seed = static_cast<std::uint64_t>(*last);
     }
     if (request_.seeds) std::tie(sweep_.first_seed, sweep_.last_seed) = *request_.seeds;
   }
@@ -125,11 +125,11 @@ class RequestReader {
       names.push_back(axis.name);
       if (axis.name != path) continue;
       const std::optional<UnitNumber> quantity = read_unit_number(text);
-      const Read<bool> truth = read_boolean(text);
+      const auto truth = read_boolean(text);
       std::vector<std::string> values;
       for (const SweepValue& value : axis.values) {
         if (value.text == text ||
-            (truth.ok() && read_boolean(value.text).ok() && read_boolean(value.text).value == truth.value) ||
+            (truth && read_boolean(value.text) == *truth) ||
             (quantity && value.number == quantity->number())) {
           sweep_.baseline[i] = values.size();
           return "";

@@ -64,9 +64,9 @@ std::optional<std::string> exact_text(std::int64_t amount, const WrittenUnit& un
 std::optional<UnitNumber> read_unit_number(std::string_view text) {
   text = trimmed(text);
   const std::size_t end = std::min(text.size(), text.find_first_not_of("0123456789."));
-  const Read<Decimal> number = read_decimal(text.substr(0, end));
-  if (end == 0 || !number.ok()) return std::nullopt;
-  const Ratio ratio = to_ratio(number.value);
+  const auto number = read_decimal(text.substr(0, end));
+  if (end == 0 || !number) return std::nullopt;
+  const Ratio ratio = to_ratio(*number);
   for (const WrittenUnit& unit : written_units()) {
     if (unit.suffix != trimmed(text.substr(end))) continue;
     std::int64_t amount = 0;

@@ -100,8 +100,8 @@ struct Binder {
   bool member(std::string_view name) const {
     const std::size_t slash = name.rfind('/');
     const GroupSpec* of = slash == std::string_view::npos ? nullptr : group(name.substr(0, slash));
-    const auto number = of == nullptr ? unreadable<std::int64_t>("none") : read_integer(name.substr(slash + 1));
-    return number.ok() && number.value >= 1 && (number.value <= std::ssize(of->members) || grows(*of));
+    const auto number = read_integer(name.substr(slash + 1));
+    return of != nullptr && number && *number >= 1 && (*number <= std::ssize(of->members) || grows(*of));
   }
 
   // A group, or an application that has the key `group`. A group has priority, so NAME/1 also names its application.
@@ -144,8 +144,8 @@ struct Binder {
   bool set_broker(const std::vector<std::string>& words) {
     if (words.size() != 2 || words[0] != "broker") return false;
     const auto id = read_integer(words[1]);
-    if (!id.ok() || !scenario.cluster.has_broker(id.value)) return false;
-    subject.broker = static_cast<int>(id.value);
+    if (!id || !scenario.cluster.has_broker(*id)) return false;
+    subject.broker = static_cast<int>(*id);
     subject.process = "broker " + words[1];
     return true;
   }
@@ -154,9 +154,9 @@ struct Binder {
     if (set_broker(words)) return true;
     if (words.size() == 2 && words[0] == "controller") {
       const auto id = read_integer(words[1]);
-      if (!id.ok() || !std::in_range<int>(id.value) || !scenario.cluster.is_voter(static_cast<int>(id.value)))
+      if (!id || !std::in_range<int>(*id) || !scenario.cluster.is_voter(static_cast<int>(*id)))
         return false;
-      subject.process = (scenario.cluster.combined ? "broker " : "controller ") + std::to_string(id.value);
+      subject.process = (scenario.cluster.combined ? "broker " : "controller ") + std::to_string(*id);
       return true;
     }
     if (words.size() != 1) return false;
@@ -259,8 +259,8 @@ struct Binder {
     }
     if (kind == "time") {
       const auto time = read_duration(only);
-      subject.instant = kStart + time.value;
-      return time.ok();
+      subject.instant = kStart + time.value_or(Duration{});
+      return time.has_value();
     }
     if (kind == "exception") return is_exception(only) && (subject.word = only, true);
     if (kind == "anomaly")
@@ -269,8 +269,8 @@ struct Binder {
     if (kind == "word") return (subject.word = only, true);
     if (kind == "number") {
       const auto number = read_integer(only);
-      subject.number = number.value;
-      return number.ok() && number.value >= 0;
+      subject.number = number.value_or(0);
+      return number && *number >= 0;
     }
     return false;
   }

@@ -203,7 +203,7 @@ std::string text_of(const Node* node) { return node != nullptr && node->is_text(
 
 int parse_count(std::string_view text, int max) {
   const auto number = read_integer(trimmed(text));
-  return number.ok() && number.value > 0 && number.value <= max ? static_cast<int>(number.value) : 0;
+  return number && *number > 0 && *number <= max ? static_cast<int>(*number) : 0;
 }
 
 bool is_system_topic(std::string_view name) {

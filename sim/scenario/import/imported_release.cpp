@@ -45,15 +45,15 @@ ImportedRelease oldest_release(const std::set<std::string>& names, std::vector<s
   ImportedRelease oldest;
   std::set<Release> known;
   for (const std::string& written : names) {
-    const std::string name = read_release(written).ok() ? written : series_of(written);
-    const Read<Release> release = read_release(name);
-    if (!release.ok()) {
+    const std::string name = read_release(written) ? written : series_of(written);
+    const auto release = read_release(name);
+    if (!release) {
       remarks.push_back("The files name Kafka " + written + ", which the simulator does not have.");
       continue;
     }
-    if (known.empty() || release.value < oldest.number)
-      oldest = {release.value == kDefaultRelease ? "" : name, release.value};
-    known.insert(release.value);
+    if (known.empty() || *release < oldest.number)
+      oldest = {*release == kDefaultRelease ? "" : name, *release};
+    known.insert(*release);
   }
   if (known.size() > 1) remarks.emplace_back("The brokers have different releases. The scenario has the oldest one.");
   return oldest;
@@ -102,7 +102,7 @@ ImportedRelease choose_release(const ImportedConfig& found, std::vector<std::str
   ImportedRelease release = oldest_release(versions, remarks);
   std::set<std::string> client_versions;
   for (const std::string& version : found.client_versions)
-    if (read_release(version).ok() || read_release(series_of(version)).ok())
+    if (read_release(version) || read_release(series_of(version)))
       client_versions.insert(version);
     else
       remarks.push_back("A client has Kafka " + version + ", which the simulator does not have.");
@@ -117,14 +117,14 @@ ImportedRelease choose_release(const ImportedConfig& found, std::vector<std::str
   }
   if (release.zookeeper_servers > 0 && release.number >= kFirstReleaseWithoutZooKeeper) {
     release.name = kLastZooKeeperSeries;
-    release.number = read_release(release.name).value;
+    release.number = read_release(release.name).value_or(Release{});
     remarks.push_back("The brokers use ZooKeeper, so the scenario has the last release with it, Kafka " + release.name +
                       ".");
   }
   const bool lacks_version = std::any_of(
       nodes.begin(), nodes.end(), [](const ImportedNode& node) { return leading_version(node.version).empty(); });
   const bool has_unknown = std::any_of(versions.begin(), versions.end(), [](const std::string& version) {
-    return !read_release(version).ok() && !read_release(series_of(version)).ok();
+    return !read_release(version) && !read_release(series_of(version));
   });
   release.is_assumed = versions.empty() || lacks_version || has_unknown;
   if (follows_clients)

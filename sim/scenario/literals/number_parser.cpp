@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <expected>
 #include <limits>
 #include <numeric>
 #include <optional>
@@ -161,22 +162,28 @@ std::string compound_duration(std::string_view text) {
   const std::string_view first = trimmed(text.substr(0, next));
   if (first.ends_with('-')) {
     const std::string_view low = trimmed(first.substr(0, first.size() - 1));
-    if (read_duration(low).ok() && read_duration(text.substr(next)).ok())
+    if (read_duration(low) && read_duration(text.substr(next)))
       return in_quotes(text) + " is a range: write " + std::string(low) + ".." + std::string(text.substr(next));
     return {};
   }
   const auto one = read_duration(first), other = read_duration(text.substr(next));
-  if (!one.ok() || !other.ok()) return {};
-  const std::int64_t sum = (one.value + other.value).count();
+  if (!one || !other) return {};
+  const std::int64_t sum = (*one + *other).count();
   return sum % 1'000'000'000 == 0 ? seconds(sum / 1'000'000'000) : std::string{};
 }
 
-}  // namespace
+/// The syntax errors of a number that callers report in their own way.
+enum class NumberSyntax : std::uint8_t { other, not_a_number, separator, leading_zero };
 
-Read<Decimal> read_decimal(std::string_view text) {
+struct DecimalError {
+  std::string message;
+  NumberSyntax syntax;
+};
+
+std::expected<Decimal, DecimalError> scan_decimal(std::string_view text) {
   const std::string_view whole = text;
   const auto bad = [&](std::string_view why, NumberSyntax syntax) {
-    return Read<Decimal>{{}, in_quotes(whole) + " " + std::string(why), syntax};
+    return std::unexpected(DecimalError{in_quotes(whole) + " " + std::string(why), syntax});
   };
   bool negative = false;
   if (!text.empty() && (text[0] == '+' || text[0] == '-')) {
@@ -202,37 +209,43 @@ Read<Decimal> read_decimal(std::string_view text) {
   }
   if (text.back() == '.') return bad("is not a number", NumberSyntax::not_a_number);
   if (negative) result.digits = -result.digits;
-  return {result, {}};
+  return result;
 }
 
-Read<std::int64_t> read_with_unit(std::string_view text, std::span<const Unit> units, std::string_view what,
+}  // namespace
+
+std::expected<Decimal, std::string> read_decimal(std::string_view text) {
+  return scan_decimal(text).transform_error([](const DecimalError& error) { return error.message; });
+}
+
+std::expected<std::int64_t, std::string> read_with_unit(std::string_view text, std::span<const Unit> units, std::string_view what,
                                   std::string_view example) {
   text = trimmed(text);
   const std::size_t length = number_length(text);
   const std::string_view number = text.substr(0, length);
   const std::string_view unit = trimmed(text.substr(length));
   const std::string wanted = std::string(what) + ", such as " + std::string(example);
-  const auto bad = [&](const std::string& why) { return unreadable<std::int64_t>(why); };
-  const Read<Decimal> value = read_decimal(number);
+  const auto bad = [&](const std::string& why) { return std::unexpected(why); };
+  const auto value = read_decimal(number);
   if (length == 0 || number == "-" || number == "+") return bad(in_quotes(text) + " is not " + wanted);
-  if (!value.ok()) return bad(value.problem);
+  if (!value) return bad(value.error());
   if (has_separator(text)) return bad(in_quotes(text) + " " + std::string(kSeparator));
   if (unit.empty()) {
-    if (value.value.digits == 0) return {0, {}};
+    if (value->digits == 0) return 0;
     return bad(in_quotes(text) + " has no unit; write " + wanted);
   }
   for (const Unit& known : units) {
     if (known.name != unit) continue;
-    SignedWide scaled = static_cast<SignedWide>(value.value.digits) * known.factor;
+    SignedWide scaled = static_cast<SignedWide>(value->digits) * known.factor;
     SignedWide divisor = 1;
-    for (int i = 0; i < value.value.scale; ++i) divisor *= 10;
+    for (int i = 0; i < value->scale; ++i) divisor *= 10;
     if (scaled % divisor != 0)
       return bad(in_quotes(text) + " is too precise; the resolution is 1" + std::string(units[0].name));
     scaled /= divisor;
     if (scaled > std::numeric_limits<std::int64_t>::max() / 4 ||
         scaled < -(std::numeric_limits<std::int64_t>::max() / 4))
       return bad(in_quotes(text) + " is too large");
-    return {static_cast<std::int64_t>(scaled), {}};
+    return static_cast<std::int64_t>(scaled);
   }
   return bad(in_quotes(text) + ": unknown unit " + in_quotes(unit) + " for " + wanted + unit_hint(number, unit, units));
 }
@@ -240,62 +253,59 @@ Read<std::int64_t> read_with_unit(std::string_view text, std::span<const Unit> u
 std::span<const Unit> duration_units() { return kDurations; }
 std::span<const Unit> size_units() { return kSizes; }
 
-Read<std::int64_t> read_integer(std::string_view text) {
+std::expected<std::int64_t, std::string> read_integer(std::string_view text) {
   text = trimmed(text);
-  const Read<Decimal> value = read_decimal(text);
-  if (!value.ok()) {
-    if (value.syntax == NumberSyntax::not_a_number)
-      return unreadable<std::int64_t>(in_quotes(text) + " is not a whole number");
-    return {0, value.problem, value.syntax};
-  }
-  if (value.value.scale != 0 || text.find('.') != std::string_view::npos)
-    return unreadable<std::int64_t>(in_quotes(text) + " is not a whole number");
-  return {value.value.digits, {}};
+  const auto value = scan_decimal(text);
+  if (!value && value.error().syntax != NumberSyntax::not_a_number) return std::unexpected(value.error().message);
+  if (!value || value->scale != 0) return std::unexpected(in_quotes(text) + " is not a whole number");
+  return value->digits;
 }
 
-Read<Duration> read_duration(std::string_view text, bool signed_too) {
+bool has_leading_zero(std::string_view text) {
+  const auto value = scan_decimal(trimmed(text));
+  return !value && value.error().syntax == NumberSyntax::leading_zero;
+}
+
+std::expected<Duration, std::string> read_duration(std::string_view text, bool signed_too) {
   text = trimmed(text);
   if (text.find("..") != std::string_view::npos)
-    return unreadable<Duration>(in_quotes(text) + " is a range; write a single duration, such as 10ms");
+    return std::unexpected(in_quotes(text) + " is a range; write a single duration, such as 10ms");
   if (!signed_too && !text.empty() && (text[0] == '-' || text[0] == '+'))
-    return unreadable<Duration>(in_quotes(text) + " has a sign; write a duration without one, such as 10ms");
-  if (std::string problem = compound_duration(text); !problem.empty()) return unreadable<Duration>(std::move(problem));
+    return std::unexpected(in_quotes(text) + " has a sign; write a duration without one, such as 10ms");
+  if (std::string problem = compound_duration(text); !problem.empty()) return std::unexpected(std::move(problem));
   const auto value = read_with_unit(text, kDurations, "a duration", "250us, 10ms, 2.5s or 3min");
-  return {Duration{value.value}, value.problem};
+  return value.transform([](std::int64_t ns) { return Duration{ns}; });
 }
 
-Read<DurationRange> read_draw(std::string_view text) {
+std::expected<DurationRange, std::string> read_draw(std::string_view text) {
   const std::size_t dots = text.find("..");
-  if (dots == std::string_view::npos) {
-    const auto value = read_duration(text);
-    return {{value.value, value.value}, value.problem};
-  }
+  if (dots == std::string_view::npos)
+    return read_duration(text).transform([](Duration value) { return DurationRange{value, value}; });
   const auto low = read_duration(text.substr(0, dots));
   const auto high = read_duration(text.substr(dots + 2));
-  if (!low.ok()) return unreadable<DurationRange>(low.problem);
-  if (!high.ok()) return unreadable<DurationRange>(high.problem);
-  if (high.value < low.value) return unreadable<DurationRange>(in_quotes(text) + " ends before it starts");
-  return {{low.value, high.value}, {}};
+  if (!low) return std::unexpected(low.error());
+  if (!high) return std::unexpected(high.error());
+  if (*high < *low) return std::unexpected(in_quotes(text) + " ends before it starts");
+  return DurationRange{*low, *high};
 }
 
-Read<std::int64_t> read_size(std::string_view text) {
+std::expected<std::int64_t, std::string> read_size(std::string_view text) {
   const auto value = read_with_unit(text, kSizes, "a size", "512B, 16KiB or 1MB");
-  if (value.ok() && value.value < 0) return unreadable<std::int64_t>(in_quotes(text) + " is negative");
+  if (value && *value < 0) return std::unexpected(in_quotes(text) + " is negative");
   return value;
 }
 
-Read<std::int64_t> read_bandwidth(std::string_view text) {
+std::expected<std::int64_t, std::string> read_bandwidth(std::string_view text) {
   const auto value = read_with_unit(text, kBandwidths, "a bandwidth", "1Gbit/s or 50MB/s");
-  if (value.ok() && value.value <= 0)
-    return unreadable<std::int64_t>(in_quotes(text) + ": a bandwidth must be above 0");
+  if (value && *value <= 0)
+    return std::unexpected(in_quotes(text) + ": a bandwidth must be above 0");
   return value;
 }
 
-Read<std::int64_t> read_throughput(std::string_view text) {
-  auto value = read_bandwidth(text);
-  value.value /= 8;
-  if (value.ok() && value.value == 0)
-    return unreadable<std::int64_t>(in_quotes(text) + " is less than a byte per second");
+std::expected<std::int64_t, std::string> read_throughput(std::string_view text) {
+  const auto value = read_bandwidth(text).transform([](std::int64_t bits) { return bits / 8; });
+  if (value && *value == 0)
+    return std::unexpected(in_quotes(text) + " is less than a byte per second");
   return value;
 }
 
@@ -314,10 +324,10 @@ std::optional<int> power_of_ten(std::string_view suffix) {
   if (suffix == "k" || suffix == "K") return 3;
   if (suffix == "M") return 6;
   if (suffix.front() != 'e' && suffix.front() != 'E') return std::nullopt;
-  const Read<std::int64_t> exponent = read_integer(suffix.substr(1));
+  const auto exponent = read_integer(suffix.substr(1));
   constexpr int kLargestExponent = 8;
-  if (!exponent.ok() || exponent.value < -kLargestExponent || exponent.value > kLargestExponent) return std::nullopt;
-  return static_cast<int>(exponent.value);
+  if (!exponent || *exponent < -kLargestExponent || *exponent > kLargestExponent) return std::nullopt;
+  return static_cast<int>(*exponent);
 }
 
 /// A positive number times a power of ten, without an exponent.
@@ -347,21 +357,21 @@ std::string rate_hint(std::string_view count, std::string_view unit) {
   const auto known = std::find_if(kUnits.begin(), kUnits.end(), [&](const auto& one) { return one.first == unit; });
   const std::size_t length = number_length(count);
   const auto number = read_decimal(count.substr(0, length));
-  if (known == kUnits.end() || !number.ok() || number.value.digits <= 0) return {};
+  if (known == kUnits.end() || !number || number->digits <= 0) return {};
   std::string_view rest = trimmed(count.substr(length));
   for (const std::string_view noun : {"messages", "message", "msgs", "msg", "records", "record", "recs", "rec",
                                       "events", "event", "requests", "req", "ops"})
     if (rest.ends_with(noun)) rest = trimmed(rest.substr(0, rest.size() - noun.size()));
   const std::optional<int> power = power_of_ten(rest);
   if (!power) return {};
-  return "; did you mean '" + scaled_text(number.value, *power) + "/" + std::string(known->second) + "'?";
+  return "; did you mean '" + scaled_text(*number, *power) + "/" + std::string(known->second) + "'?";
 }
 
 }  // namespace
 
-Read<Ratio> read_rate_value(std::string_view text) {
+std::expected<Ratio, std::string> read_rate_value(std::string_view text) {
   text = trimmed(text);
-  const auto bad = [&](std::string_view why) { return unreadable<Ratio>(in_quotes(text) + " " + std::string(why)); };
+  const auto bad = [&](std::string_view why) { return std::unexpected(in_quotes(text) + " " + std::string(why)); };
   const std::size_t slash = text.find('/');
   if (slash == std::string_view::npos) {
     const std::size_t per = text.find(" per ");
@@ -369,52 +379,52 @@ Read<Ratio> read_rate_value(std::string_view text) {
     return bad("is not a rate, such as 2000/s, 10/min or 5/h" + meant);
   }
   const std::string_view unit = trimmed(text.substr(slash + 1));
-  const auto count = read_decimal(trimmed(text.substr(0, slash)));
-  if (!count.ok()) {
-    const bool separated = count.syntax == NumberSyntax::separator;
-    return unreadable<Ratio>(count.problem + (separated ? "" : rate_hint(trimmed(text.substr(0, slash)), unit)));
+  const auto count = scan_decimal(trimmed(text.substr(0, slash)));
+  if (!count) {
+    const bool separated = count.error().syntax == NumberSyntax::separator;
+    return std::unexpected(count.error().message + (separated ? "" : rate_hint(trimmed(text.substr(0, slash)), unit)));
   }
   const std::int64_t seconds = unit == "s" ? 1 : unit == "min" || unit == "m" ? 60 : unit == "h" ? 3600 : 0;
   if (seconds == 0) return bad("is not a rate per s, min or h" + rate_hint(trimmed(text.substr(0, slash)), unit));
-  if (count.value.digits <= 0 || count.value.scale > 6) return bad("is not a rate above 0");
-  const Ratio number = to_ratio(count.value);
+  if (count->digits <= 0 || count->scale > 6) return bad("is not a rate above 0");
+  const Ratio number = to_ratio(*count);
   if (number.numerator / number.denominator > 100'000'000) return bad("is more than 100,000,000 per unit");
   const std::int64_t common = std::gcd(number.numerator, seconds);
-  return {{number.numerator / common, number.denominator * (seconds / common)}, {}};
+  return Ratio{number.numerator / common, number.denominator * (seconds / common)};
 }
 
-Read<Ratio> read_share(std::string_view text) {
+std::expected<Ratio, std::string> read_share(std::string_view text) {
   text = trimmed(text);
-  const auto bad = [&] { return unreadable<Ratio>(in_quotes(text) + " is not a share, such as 5%, 1/3 or 0.25"); };
+  const auto bad = [&] { return std::unexpected(in_quotes(text) + " is not a share, such as 5%, 1/3 or 0.25"); };
   const std::size_t slash = text.find('/');
   Ratio share;
   if (slash != std::string_view::npos) {
     const auto top = read_integer(text.substr(0, slash));
     const auto bottom = read_integer(text.substr(slash + 1));
-    if (!top.ok() || !bottom.ok() || bottom.value <= 0) return bad();
-    const std::int64_t common = std::gcd(top.value, bottom.value);
-    share = {top.value / common, bottom.value / common};
+    if (!top || !bottom || *bottom <= 0) return bad();
+    const std::int64_t common = std::gcd(*top, *bottom);
+    share = {*top / common, *bottom / common};
   } else {
     const bool percent = text.ends_with('%');
     auto value = read_decimal(trimmed(percent ? text.substr(0, text.size() - 1) : text));
-    if (!value.ok() || value.value.scale > 12) return bad();
-    if (percent) value.value.scale += 2;
-    share = to_ratio(value.value);
+    if (!value || value->scale > 12) return bad();
+    if (percent) value->scale += 2;
+    share = to_ratio(*value);
   }
   if (share.numerator < 0 || share.numerator > share.denominator)
-    return unreadable<Ratio>(
+    return std::unexpected(
         in_quotes(text) + " is not between 0 and 1" +
         (!text.ends_with('%') && share.denominator == 1 && share.numerator > 1 && share.numerator <= 100
              ? "; write " + std::to_string(share.numerator) + "%"
              : ""));
-  return {share, {}};
+  return share;
 }
 
-Read<bool> read_boolean(std::string_view text) {
+std::expected<bool, std::string> read_boolean(std::string_view text) {
   text = trimmed(text);
-  if (text == "true" || text == "True" || text == "TRUE") return {true, {}};
-  if (text == "false" || text == "False" || text == "FALSE") return {false, {}};
-  return unreadable<bool>(in_quotes(text) + " is neither true nor false");
+  if (text == "true" || text == "True" || text == "TRUE") return true;
+  if (text == "false" || text == "False" || text == "FALSE") return false;
+  return std::unexpected(in_quotes(text) + " is neither true nor false");
 }
 
 }  // namespace kafkasim::sim

@@ -1,5 +1,6 @@
 // Reads the samples of an empirical distribution from the first column of a CSV file.
 #include <algorithm>
+#include <expected>
 #include <string>
 #include <utility>
 #include <vector>
@@ -92,7 +93,7 @@ std::string decimal_comma_problem(const SampleRow& row, char separator, Quantity
   const bool was_split = separator == ',' && row.first.find_first_not_of("+-0123456789") == std::string::npos &&
                          !next.empty() && next.front() >= '0' && next.front() <= '9' &&
                          next.find_first_not_of("0123456789") != std::string_view::npos &&
-                         next.find('.') == std::string_view::npos && read_quantity(next, quantity).ok();
+                         next.find('.') == std::string_view::npos && read_quantity(next, quantity);
   if (was_split)
     return in_quotes(row.first + "," + std::string{next}) + " has a decimal comma; write " + row.first + "." +
            std::string{next};
@@ -103,7 +104,7 @@ std::string decimal_comma_problem(const SampleRow& row, char separator, Quantity
 
 }  // namespace
 
-Read<Samples> read_samples(std::string_view csv, Quantity quantity) {
+std::expected<Samples, std::string> read_samples(std::string_view csv, Quantity quantity) {
   const char separator = separator_of(rows_of(csv, kSeparators));
   const std::vector<std::string_view> rows = rows_of(csv, {&separator, 1});
   Samples samples;
@@ -118,14 +119,14 @@ Read<Samples> read_samples(std::string_view csv, Quantity quantity) {
         row.first.find('.') == std::string::npos)
       std::replace(row.first.begin(), row.first.end(), ',', '.');
     const auto value = read_quantity(row.first, quantity);
-    if (problem.empty() && !value.ok())
-      problem = value.problem + (row.has_more_columns ? " (only the first column is read)" : "");
-    if (!problem.empty()) return unreadable<Samples>("line " + std::to_string(number) + ": " + problem);
-    samples.push_back(value.value);
+    if (problem.empty() && !value)
+      problem = value.error() + (row.has_more_columns ? " (only the first column is read)" : "");
+    if (!problem.empty()) return std::unexpected("line " + std::to_string(number) + ": " + problem);
+    samples.push_back(*value);
   }
-  if (samples.empty()) return unreadable<Samples>("has no values in its first column");
+  if (samples.empty()) return std::unexpected("has no values in its first column");
   std::sort(samples.begin(), samples.end());
-  return {std::move(samples), {}};
+  return samples;
 }
 
 }  // namespace kafkasim::sim

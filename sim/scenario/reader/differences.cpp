@@ -245,7 +245,7 @@ bool is_foreign_setting(const Node* group, std::string_view path) {
   if (group == nullptr || !parts) return false;
   const Node* share = group->find("share");
   const std::string_view name = parts->setting;
-  return share != nullptr && read_boolean(share->text).value ? is_refused_by_share_consumers(name)
+  return share != nullptr && read_boolean(share->text).value_or(false) ? is_refused_by_share_consumers(name)
                                                              : name.starts_with("share.");
 }
 

@@ -15,9 +15,9 @@ namespace kafkasim::sim {
 namespace {
 
 std::optional<std::int64_t> member_number(const std::string& text) {
-  const Read<std::int64_t> number = read_integer(text);
-  if (!number.ok() || number.value < 1 || number.value > limit_of(InputLimit::group_members)) return std::nullopt;
-  return number.value;
+  const auto number = read_integer(text);
+  if (!number || *number < 1 || *number > limit_of(InputLimit::group_members)) return std::nullopt;
+  return *number;
 }
 
 std::int64_t count_nodes(const Node& node) {

@@ -40,8 +40,8 @@ std::string unique_file_name(const fs::path& path, const std::vector<SavedFile>&
 bool collect_sample_files(Node& node, const fs::path& folder, std::vector<SavedFile>& files) {
   bool renamed = false;
   const auto call = read_call(node.text);
-  if (node.is_text() && call.ok() && call.value.name == "empirical" && call.value.arguments.size() == 1) {
-    const fs::path written = std::string{call.value.arguments.front()};
+  if (node.is_text() && call && call->name == "empirical" && call->arguments.size() == 1) {
+    const fs::path written = std::string{call->arguments.front()};
     const std::string source = (written.is_absolute() ? written : folder / written).string();
     auto known =
         std::find_if(files.begin(), files.end(), [&](const SavedFile& file) { return file.copy_of == source; });

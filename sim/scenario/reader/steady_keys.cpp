@@ -63,8 +63,8 @@ FocusObstacle unsteady_key_below(const Node& node, const std::string& section) {
     if ((section.empty() || section == "timeline/*") && has_word(kPassiveKeys, field.key)) continue;
     const SteadyKeys* row = steady_row(section, field.key);
     if (row == nullptr) return {"the healthy time may matter with '" + field.key + "'", field.place};
-    if (const Read<std::int64_t> number = read_integer(field.value.text);
-        row->high > 0 && (!number.ok() || number.value < row->low || number.value > row->high))
+    if (const auto number = read_integer(field.value.text);
+        row->high > 0 && (!number || *number < row->low || *number > row->high))
       return {"the healthy time may matter with this value of '" + field.key + "'", field.place};
     const std::string below = (section.empty() ? "" : section + "/") + (row->keys == "*" ? "*" : field.key);
     if (FocusObstacle found = unsteady_key_below(field.value, below); !found.reason.empty()) return found;

@@ -59,9 +59,9 @@ ThrottledReplicas throttled_replicas(std::string_view text) {
     const std::size_t colon = entry.find(':');
     if (colon == std::string_view::npos) continue;
     const auto partition = read_integer(entry.substr(0, colon)), broker = read_integer(entry.substr(colon + 1));
-    if (partition.ok() && broker.ok() && std::in_range<std::int32_t>(std::max(partition.value, broker.value)))
-      replicas.brokers[static_cast<std::int32_t>(partition.value)].push_back(
-          BrokerId{static_cast<std::int32_t>(broker.value)});
+    if (partition && broker && std::in_range<std::int32_t>(std::max(*partition, *broker)))
+      replicas.brokers[static_cast<std::int32_t>(*partition)].push_back(
+          BrokerId{static_cast<std::int32_t>(*broker)});
   }
   return replicas;
 }
@@ -227,9 +227,9 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
   if (std::string problem = unusable_number(Section::broker, name, text); !problem.empty()) return problem;
   const auto in_ms = [&](std::int64_t unit) {
     const auto value = read_integer(text);
-    return !value.ok() || value.value < 0 ? std::int64_t{-1} : value.value * unit;
+    return !value || *value < 0 ? std::int64_t{-1} : *value * unit;
   };
-  const auto count = [&] { return static_cast<std::int32_t>(read_integer(text).value); };
+  const auto count = [&] { return static_cast<std::int32_t>(read_integer(text).value_or(0)); };
   if (name == "security.inter.broker.protocol") config.inter_broker_protocol = security_protocol_of(text);
   if (name == "num.partitions") config.num_partitions = count();
   if (name == "default.replication.factor") config.default_replication_factor = count();

@@ -39,11 +39,11 @@ std::string check_range(const KafkaSetting& setting, std::int64_t value) {
   if (!valid.starts_with('[') || dots == std::string_view::npos || !valid.ends_with(']')) return {};
   const auto low = read_integer(valid.substr(1, dots - 1));
   const std::string_view rest = valid.substr(dots + 4, valid.size() - dots - 5);
-  const auto high = rest.empty() ? unreadable<std::int64_t>("none") : read_integer(rest.substr(1));
-  if (low.ok() && value < low.value)
-    return std::to_string(value) + " is below the smallest value " + std::to_string(low.value);
-  if (high.ok() && value > high.value)
-    return std::to_string(value) + " is above the largest value " + std::to_string(high.value);
+  const auto high = read_integer(rest.empty() ? rest : rest.substr(1));
+  if (low && value < *low)
+    return std::to_string(value) + " is below the smallest value " + std::to_string(*low);
+  if (high && value > *high)
+    return std::to_string(value) + " is above the largest value " + std::to_string(*high);
   return {};
 }
 
@@ -88,8 +88,8 @@ std::string check_list(const KafkaSetting& setting, std::string_view text) {
 
 std::string size_hint(std::string_view text) {
   const auto bytes = read_size(text);
-  if (!bytes.ok()) return {};
-  return "; Kafka expects a number of bytes, so write " + std::to_string(bytes.value);
+  if (!bytes) return {};
+  return "; Kafka expects a number of bytes, so write " + std::to_string(*bytes);
 }
 
 }  // namespace
@@ -171,14 +171,14 @@ std::optional<Section> other_section(Section section, std::string_view name) {
 
 std::optional<std::int64_t> setting_number(const KafkaSetting& setting, std::string_view text) {
   const auto plain = read_integer(text);
-  if (plain.ok()) return plain.value;
+  if (plain) return *plain;
   const std::int64_t unit = setting.name.ends_with(".ms")        ? 1'000'000
                             : setting.name.ends_with(".seconds") ? 1'000'000'000
                                                                  : 0;
   if (unit == 0) return std::nullopt;
   const auto duration = read_duration(text);
-  if (!duration.ok() || duration.value.count() % unit != 0) return std::nullopt;
-  return duration.value.count() / unit;
+  if (!duration || duration->count() % unit != 0) return std::nullopt;
+  return duration->count() / unit;
 }
 
 namespace {
@@ -187,8 +187,7 @@ std::string check_value(const KafkaSetting& setting, std::string_view text) {
   if (is_integer(setting.type)) {
     const auto value = setting_number(setting, text);
     if (!value) {
-      const auto plain = read_integer(text);
-      if (plain.syntax == NumberSyntax::leading_zero) return plain.problem;
+      if (has_leading_zero(text)) return read_integer(text).error();
       if (setting.name.ends_with(".ms")) return in_quotes(text) + " is not a whole number of milliseconds";
       if (setting.name.ends_with(".seconds")) return in_quotes(text) + " is not a whole number of seconds";
       return in_quotes(text) + " is not a whole number" + size_hint(text);
@@ -197,7 +196,7 @@ std::string check_value(const KafkaSetting& setting, std::string_view text) {
       return in_quotes(text) + " is out of range: the largest value is " + std::to_string(type_limit(setting.type));
     return check_range(setting, *value);
   }
-  if (setting.type == SettingType::boolean) return read_boolean(lower_case(text)).problem;
+  if (setting.type == SettingType::boolean) return read_boolean(lower_case(text)).error_or("");
   if (setting.type == SettingType::number && setting.name.ends_with(".ms"))  // it may be a duration, such as 5ms
     if (const auto whole = setting_number(setting, text)) return check_range(setting, *whole);
   if (setting.type == SettingType::number) return check_double(setting, text);

@@ -1,6 +1,7 @@
 #include "sim/scenario/schema/releases.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <vector>
 
 #include "sim/common/util/strings.hpp"
@@ -49,9 +50,9 @@ std::vector<std::int64_t> release_numbers(std::string_view text) {
   for (std::size_t start = 0; start <= text.size();) {
     const std::size_t end = std::min(text.find('.', start), text.size());
     const std::string_view digits = text.substr(start, end - start);
-    const Read<std::int64_t> number = read_integer(digits);
-    if (!number.ok() || digits.find_first_not_of("0123456789") != std::string_view::npos) return {};
-    numbers.push_back(number.value);
+    const auto number = read_integer(digits);
+    if (!number || digits.find_first_not_of("0123456789") != std::string_view::npos) return {};
+    numbers.push_back(*number);
     start = end + 1;
   }
   return numbers;
@@ -79,22 +80,22 @@ bool ignores_default_idempotence(Release release) { return release == Release{3,
 
 }  // namespace
 
-Read<Release> read_release(std::string_view text) {
+std::expected<Release, std::string> read_release(std::string_view text) {
   const std::vector<std::int64_t> numbers = release_numbers(text);
   const std::size_t most = !numbers.empty() && numbers.front() == 0 ? 4 : 3;
   for (Release last : kSeries) {
     if (numbers.size() < 2 || numbers.size() > most) break;
     if (numbers[0] != last.major_number || numbers[1] != last.minor_number) continue;
-    if (numbers.size() == 2) return {last, {}};
+    if (numbers.size() == 2) return last;
     for (const Release later : kLaterReleases)
       if (later.major_number == last.major_number && later.minor_number == last.minor_number) last = later;
     const Release exact{last.major_number, last.minor_number, static_cast<std::uint8_t>(numbers[2])};
-    if (numbers[2] <= last.patch_number) return {exact, {}};
-    if (last.major_number > 0) return {last, {}};  // before 1.0, the third number names a feature release
-    return unreadable<Release>(in_quotes(text) + " is not a known Kafka release; write " + std::to_string(numbers[0]) +
+    if (numbers[2] <= last.patch_number) return exact;
+    if (last.major_number > 0) return last;  // before 1.0, the third number names a feature release
+    return std::unexpected(in_quotes(text) + " is not a known Kafka release; write " + std::to_string(numbers[0]) +
                                "." + std::to_string(numbers[1]) + " for that series");
   }
-  return unreadable<Release>(in_quotes(text) +
+  return std::unexpected(in_quotes(text) +
                              " is not a Kafka release that the simulator has; write 0.10, 0.11, 1.0, 1.1, 2.0 to 2.8, "
                              "3.0 to 3.9, or 4.0 to 4.4");
 }

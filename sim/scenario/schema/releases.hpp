@@ -1,6 +1,7 @@
 // The Kafka releases that a scenario can name, and the settings and defaults of each.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 
@@ -18,7 +19,7 @@ inline constexpr int kDefaultZooKeeperServers = 3;
 
 /// Reads "2.8", "2.8.2" or "0.11.0.3". Two numbers stand for a bug-fix release of that series, mostly the last.
 /// A patch number above the last known one stands for that one.
-Read<Release> read_release(std::string_view text);
+std::expected<Release, std::string> read_release(std::string_view text);
 
 /// Whether the setting came with a release after `release`.
 bool is_newer_setting(Release release, Section section, std::string_view name);

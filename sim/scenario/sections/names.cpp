@@ -29,7 +29,7 @@ bool has_valid_characters(std::string_view name, bool topic) {
 
 /// `10`, `10s`, `5MB`: would read as a value.
 bool looks_like_a_value(std::string_view name) {
-  return read_decimal(name).ok() || read_duration(name).ok() || read_size(name).ok();
+  return read_decimal(name) || read_duration(name) || read_size(name);
 }
 
 /// NAME is `TOPIC-NUMBER` of a topic that exists: it would read as a partition.
@@ -76,7 +76,7 @@ const GroupSpec* Context::group_of_application(std::string_view name) const {
 
 int read_broker_id(Context& context, std::string_view text, const Place& place) {
   const auto id = read_integer(text);
-  const int number = id.ok() && id.value >= 0 && id.value < kFirstZooKeeperId ? static_cast<int>(id.value) : -1;
+  const int number = id && *id >= 0 && *id < kFirstZooKeeperId ? static_cast<int>(*id) : -1;
   if ((number >= context.first_broker && number <= context.last_broker()) || context.added_brokers.contains(number))
     return number;
   std::string brokers = std::to_string(context.first_broker) + " to " + std::to_string(context.last_broker());

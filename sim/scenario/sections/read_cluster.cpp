@@ -1,4 +1,6 @@
 
+#include <expected>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
@@ -53,15 +55,15 @@ void read_stalls(Context& context, const SectionReader& section, DiskSpec& disk)
   const std::size_t blank = text.find(' ');
   const auto percent = text.starts_with('p') && blank != std::string_view::npos
                            ? read_decimal(text.substr(1, blank - 1))
-                           : unreadable<Decimal>("no percentile");
-  const auto length = percent.ok() ? read_duration(trimmed(text.substr(blank))) : unreadable<Duration>("no duration");
-  const Ratio below = percent.ok() ? to_ratio(percent.value) : Ratio{};
-  if (!percent.ok() || !length.ok() || below.numerator <= 0 || below.numerator >= 100 * below.denominator) {
+                           : std::unexpected("no percentile");
+  const auto length = percent ? read_duration(trimmed(text.substr(blank))) : std::unexpected("no duration");
+  const Ratio below = percent ? to_ratio(*percent) : Ratio{};
+  if (!percent || !length || below.numerator <= 0 || below.numerator >= 100 * below.denominator) {
     context.error(node->place,
                   "'" + node->text + "' is not a percentile below p100 and a duration, such as p99.9 200ms");
     return;
   }
-  disk.stalls = StallSpec{{100 * below.denominator - below.numerator, 100 * below.denominator}, length.value};
+  disk.stalls = StallSpec{{100 * below.denominator - below.numerator, 100 * below.denominator}, *length};
 }
 
 void read_disk(Context& context, const Node* node, DiskSpec& disk) {
@@ -117,8 +119,8 @@ void read_topic_numbers(Context& context, const UserSettings& user) {
     if (!user.has(name)) return;
     const std::int64_t most = find_option(key)->high;
     const auto value = read_integer(user.texts.find(name)->second);
-    if (value.ok() && value.value >= 1 && value.value <= most)
-      number = static_cast<int>(value.value);
+    if (value && *value >= 1 && *value <= most)
+      number = static_cast<int>(*value);
     else
       context.error(user.place(name, {}), in_quotes(name) + " must be from 1 to " + std::to_string(most));
   };

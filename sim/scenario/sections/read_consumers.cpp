@@ -208,15 +208,15 @@ void read_members(Context& context, const SectionReader& section, GroupSpec& gro
   if (map) {
     for (const Field& member : field->value.fields) {
       const auto number = read_integer(member.key);
-      if (number.ok() && number.value >= 1 && number.value <= most)
-        size = std::max(size, number.value);
+      if (number && *number >= 1 && *number <= most)
+        size = std::max(size, *number);
       else
         context.error(member.place, "'" + member.key + "' is not the number of a member (1, 2, ...)");
     }
   } else if (const Node* text = section.text("members")) {
     const auto number = read_integer(text->text);
-    if (number.ok() && number.value >= 0 && number.value <= most)
-      size = number.value;
+    if (number && *number >= 0 && *number <= most)
+      size = *number;
     else
       context.error(text->place, "'members' must be a number up to " + std::to_string(most) +
                                      ", or a map from member number to overrides");

@@ -76,8 +76,8 @@ void read_selected_offsets(Context& context, const Node* partitions, RecordSelec
     if (field.value.is_list()) offsets = sound_items(context, field.value);
     for (const Node* offset : offsets) {
       const auto value = read_integer(offset->is_text() ? offset->text : "");
-      if (value.ok() && value.value >= 0)
-        selection.places.push_back({place.topic, place.partition, value.value});
+      if (value && *value >= 0)
+        selection.places.push_back({place.topic, place.partition, *value});
       else
         context.error(offset->place, "an offset must be a whole number, such as { " + field.key + ": 37 }");
     }
@@ -198,8 +198,8 @@ void read_pause(Context& context, const SectionReader& section, WorkerSpec& work
   const std::size_t blank = std::min(text.find(' '), text.size());
   const std::string_view unit = trimmed(text.substr(blank));
   const auto count = read_integer(text.substr(0, blank));
-  if (count.ok() && count.value > 0 && (unit.empty() || unit == "records" || unit == "record"))
-    workers.pause_above = count.value;
+  if (count && *count > 0 && (unit.empty() || unit == "records" || unit == "record"))
+    workers.pause_above = *count;
   else
     context.error(node->place, "'pause.above' must be a number of records, such as 1000 records");
 }
@@ -209,8 +209,8 @@ void read_workers(Context& context, const SectionReader& consumer, MemberSpec& m
   if (field == nullptr) return;
   if (field->value.is_text()) {  // workers: 4
     const auto threads = read_integer(field->value.text);
-    if (threads.ok() && threads.value >= 1 && threads.value <= 1000)
-      member.workers.threads = static_cast<int>(threads.value);
+    if (threads && *threads >= 1 && *threads <= 1000)
+      member.workers.threads = static_cast<int>(*threads);
     else
       context.error(field->value.place, "'workers' must be a number of threads, or { threads: 4, order: key }");
   } else if (const Node* node = consumer.map("workers")) {

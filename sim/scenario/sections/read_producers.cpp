@@ -37,8 +37,8 @@ std::optional<DurationRange> read_start(Context& context, const SectionReader& s
   manual = node->text == "manual";
   if (manual) return std::nullopt;
   const auto value = read_draw(node->text);
-  if (value.ok()) return value.value;
-  context.error(node->place, value.problem + "; write manual to start the client from the timeline");
+  if (value) return *value;
+  context.error(node->place, value.error() + "; write manual to start the client from the timeline");
   return std::nullopt;
 }
 
@@ -92,12 +92,12 @@ void read_transaction_end(Context& context, const SectionReader& section, Transa
   const std::string_view unit = blank == std::string_view::npos ? "" : trimmed(text.substr(blank));
   if (unit == "records" || unit == "record") {
     const auto count = read_integer(text.substr(0, blank));
-    if (count.ok() && count.value > 0) {
-      transaction.records = count.value;
+    if (count && *count > 0) {
+      transaction.records = *count;
       return;
     }
-  } else if (const auto span = read_duration(text); span.ok() && span.value > Duration{}) {
-    transaction.span = span.value;
+  } else if (const auto span = read_duration(text); span && *span > Duration{}) {
+    transaction.span = *span;
     return;
   }
   context.error(node->place, "'every' must be a number of records or a duration, such as 100 records or 500ms");

@@ -115,8 +115,8 @@ void read_number_of_members(Context& context, const SectionReader& section, Queu
   const Node* node = section.text("members");
   if (node == nullptr) return;
   const auto number = read_integer(node->text);
-  if (number.ok() && number.value >= 1 && number.value <= 1000)
-    group.members = static_cast<int>(number.value);
+  if (number && *number >= 1 && *number <= 1000)
+    group.members = static_cast<int>(*number);
   else
     context.error(node->place, "with 'queue', 'members' must be a number from 1 to 1000");
 }

@@ -36,16 +36,16 @@ void read_rule_switches(Context& context, const Node& map, Rules& rules) {
   for (const NamedRule& rule : named_rules()) names.emplace_back(rule.name);
   for (const Field& field : map.fields) {
     const auto found = std::find(names.begin(), names.end(), field.key);
-    const Read<bool> value = read_boolean(field.value.is_text() ? field.value.text : "");
+    const auto value = read_boolean(field.value.is_text() ? field.value.text : "");
     if (found == names.end()) {
       const auto similar = nearest(field.key, names);
       context.error(field.place, "there is no rule " + in_quotes(field.key) +
                                      (similar ? "; did you mean " + in_quotes(*similar) + "?"
                                               : "; 'kafkasim rules 0.10.0 4.4' lists the rules"));
-    } else if (!value.ok()) {
+    } else if (!value) {
       context.error(field.place, "the rule " + in_quotes(field.key) + " must be true or false");
     } else {
-      rules.*named_rules()[static_cast<std::size_t>(found - names.begin())].member = value.value;
+      rules.*named_rules()[static_cast<std::size_t>(found - names.begin())].member = *value;
     }
   }
 }
@@ -107,12 +107,12 @@ void check_kraft_features(Context& context, const Scenario& scenario) {
 
 void read_release_and_rules(Context& context, const SectionReader& top, Scenario& scenario) {
   if (const Node* node = top.text("kafka")) {
-    const Read<Release> release = read_release(node->text);
-    if (release.ok()) {
+    const auto release = read_release(node->text);
+    if (release) {
       scenario.kafka = node->text;
-      scenario.release = release.value;
+      scenario.release = *release;
     } else {
-      context.error(node->place, release.problem);
+      context.error(node->place, release.error());
     }
   }
   scenario.rules = rules_of(scenario.release);
@@ -148,19 +148,19 @@ void require_release(Context& context, const Place& place, std::string_view feat
 std::optional<Release> read_server_version(Context& context, const SectionReader& section, std::string_view key) {
   const Node* node = section.text(key);
   if (node == nullptr) return std::nullopt;
-  const Read<Release> release = read_release(std::string_view{node->text}.substr(0, node->text.find("-IV")));
+  const auto release = read_release(std::string_view{node->text}.substr(0, node->text.find("-IV")));
   if (context.zookeeper_servers > 0)
     context.error(node->place, "ZooKeeper mode has no metadata.version; remove " + in_quotes(key) +
                                    ", or use KRaft mode ('cluster.controllers')");
-  else if (!release.ok())
-    context.error(node->place, release.problem);
-  else if (release.value < kKraftIsProductionReady)
+  else if (!release)
+    context.error(node->place, release.error());
+  else if (*release < kKraftIsProductionReady)
     context.error(node->place, "upgrades in KRaft mode start from Kafka 3.3; write 3.3 or a newer release");
-  else if (series_of(release.value) > context.release)
+  else if (series_of(*release) > context.release)
     context.error(node->place, "this version is newer than Kafka " + release_name(context.release) +
                                    "; set 'kafka' to the newest version of the upgrade");
   else
-    return series_of(release.value);
+    return series_of(*release);
   return std::nullopt;
 }
 

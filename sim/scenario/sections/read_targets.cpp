@@ -31,9 +31,9 @@ bool read_partition_of(Context& context, const std::string& text, const Place& p
   }
   const std::size_t dash = text.rfind('-');
   if (context.told && !context.topics.contains(text) && dash != std::string::npos)
-    if (const auto number = read_integer(text.substr(dash + 1)); number.ok() && number.value < 1'000'000) {
+    if (const auto number = read_integer(text.substr(dash + 1)); number && *number < 1'000'000) {
       target.name = text.substr(0, dash);
-      target.partition = static_cast<int>(number.value);
+      target.partition = static_cast<int>(*number);
       return true;
     }
   return read_partition(context, text, place, target.name, target.partition, true);
@@ -57,8 +57,8 @@ bool read_controller(Context& context, const std::string& number, const Place& p
   const int first = context.first_controller;
   const int last = first + context.controllers - 1;
   target.kind = context.dedicated_controllers ? TargetKind::controller : TargetKind::broker;
-  if (id.ok() && id.value >= first && id.value <= last) {
-    target.number = static_cast<int>(id.value);
+  if (id && *id >= first && *id <= last) {
+    target.number = static_cast<int>(*id);
     return true;
   }
   const std::string known =
@@ -83,16 +83,16 @@ bool read_numbered_client(Context& context, const std::string& text, std::size_t
     context.error(place, "unknown client " + in_quotes(name) + hint(name, known));
     return false;
   }
-  if (!number.ok() || number.value < 1) {
+  if (!number || *number < 1) {
     context.error(place, in_quotes(text) + ": the '/' must be followed by a number, 1 or higher");
     return false;
   }
   const int last = clients.at(name);
   const bool grows = group ? context.growing_groups.contains(name)
                            : context.pipelines.contains(name) && !context.growing_groups.empty();
-  if (number.value <= last || grows) return true;
+  if (*number <= last || grows) return true;
   context.error(place, last == 0 ? in_quotes(name) + " is a single client and has no numbered instances"
-                                 : in_quotes(name) + " has no member or instance " + std::to_string(number.value) +
+                                 : in_quotes(name) + " has no member or instance " + std::to_string(*number) +
                                        "; the highest number is " + std::to_string(last));
   return false;
 }
@@ -221,22 +221,22 @@ bool read_partition(Context& context, std::string_view text, const Place& place,
   const std::size_t dash = text.rfind('-');
   const std::string name{text.substr(0, dash)};
   const auto number =
-      dash == std::string_view::npos ? unreadable<std::int64_t>("none") : read_integer(text.substr(dash + 1));
+      read_integer(dash == std::string_view::npos ? "" : text.substr(dash + 1));
   const auto found = context.topics.find(name);
-  if (!number.ok() || found == context.topics.end()) {
+  if (!number || found == context.topics.end()) {
     std::vector<std::string> known;
     for (const auto& [known_topic, partitions] : context.topics)
       for (int i = 0; i < std::min(partitions, 3); ++i) known.push_back(known_topic + "-" + std::to_string(i));
     context.error(place, "unknown partition " + in_quotes(text) + hint(text, known));
     return false;
   }
-  if (number.value >= found->second) {
-    context.error(place, in_quotes(name) + " has no partition " + std::to_string(number.value) +
+  if (*number >= found->second) {
+    context.error(place, in_quotes(name) + " has no partition " + std::to_string(*number) +
                              "; the last partition is " + std::to_string(found->second - 1));
     return false;
   }
   topic = name;
-  partition = static_cast<int>(number.value);
+  partition = static_cast<int>(*number);
   return true;
 }
 
@@ -264,8 +264,8 @@ bool read_target(Context& context, const Node& node, Target& target) {
   if (words.size() == 4 && words[0] == "follower" && words[2] == "of") {
     const auto number = read_integer(words[1]);
     target.kind = TargetKind::follower_of;
-    if (number.ok() && number.value >= 1 && number.value < context.brokers) {
-      target.number = static_cast<int>(number.value);
+    if (number && *number >= 1 && *number < context.brokers) {
+      target.number = static_cast<int>(*number);
       return read_partition_of(context, words[3], node.place, target);
     }
     context.error(node.place, "there is no follower " + in_quotes(words[1]) + "; followers are numbered from 1");

@@ -29,7 +29,7 @@ void read_zookeeper(Context& context, const SectionReader& section, ClusterSpec&
   if (section.wrote("zookeeper") && context.release >= kFirstReleaseWithoutZooKeeper)
     return section.error("zookeeper",
                          release + " has no ZooKeeper mode; write 'kafka: \"3.9\"' or older, or remove 'zookeeper'");
-  if (const Field* field = section.field("zookeeper"); field != nullptr && read_boolean(field->value.text).value) {
+  if (const Field* field = section.field("zookeeper"); field != nullptr && read_boolean(field->value.text).value_or(false)) {
     section.error("zookeeper", "'zookeeper' is the number of ZooKeeper servers; write 'zookeeper: 3'");
     cluster.zookeeper = kDefaultZooKeeperServers;
   } else {
@@ -64,8 +64,8 @@ bool read_zookeeper_target(Context& context, const std::string& number, const Pl
   }
   if (number.empty()) return true;
   const auto id = read_integer(number);
-  if (id.ok() && id.value >= 1 && id.value <= context.zookeeper_servers) {
-    target.number = static_cast<int>(id.value);
+  if (id && *id >= 1 && *id <= context.zookeeper_servers) {
+    target.number = static_cast<int>(*id);
     return true;
   }
   context.error(place, "there is no ZooKeeper server " + in_quotes(number) + "; the servers are 1 to " +

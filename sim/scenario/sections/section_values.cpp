@@ -31,9 +31,9 @@ std::string bound(const Option& option, std::int64_t value) {
 /// Stores a valid value in `out`, or reports its problem at `node`.
 template <class Parsed, class Value>
 bool store_parsed(Context& context, const Node& node, Parsed parsed, Value& out) {
-  if (!parsed.ok()) context.error(node.place, parsed.problem);
-  if (parsed.ok()) out = std::move(parsed.value);
-  return parsed.ok();
+  if (!parsed.has_value()) context.error(node.place, parsed.error());
+  if (parsed.has_value()) out = std::move(*parsed);
+  return parsed.has_value();
 }
 
 }  // namespace
@@ -80,12 +80,12 @@ bool SectionReader::read(std::string_view key, std::int64_t& out) const {
                      : known->kind == ValueKind::bandwidth  ? read_bandwidth(node->text)
                      : known->kind == ValueKind::throughput ? read_throughput(node->text)
                                                             : read_integer(node->text);
-  if (!value.ok()) {
-    context_.error(node->place, value.problem);
+  if (!value.has_value()) {
+    context_.error(node->place, value.error());
     return false;
   }
-  if (!in_range(*node, *known, value.value)) return false;
-  out = value.value;
+  if (!in_range(*node, *known, *value)) return false;
+  out = *value;
   return true;
 }
 
@@ -101,12 +101,12 @@ bool SectionReader::read(std::string_view key, Duration& out) const {
   const Option* known = option(key);
   if (node == nullptr || known == nullptr) return false;
   const auto value = read_duration(node->text, known->kind == ValueKind::added_duration);
-  if (!value.ok()) {
-    context_.error(node->place, value.problem);
+  if (!value.has_value()) {
+    context_.error(node->place, value.error());
     return false;
   }
-  if (!in_range(*node, *known, value.value.count())) return false;
-  out = value.value;
+  if (!in_range(*node, *known, value->count())) return false;
+  out = *value;
   return true;
 }
 
@@ -123,7 +123,7 @@ bool SectionReader::read(std::string_view key, DistributionSpec& out) const {
                             : known->kind == ValueKind::offset_distribution ? Quantity::offset
                                                                             : Quantity::duration;
   auto value = read_distribution(node->text, quantity, context_.folder);
-  context_.usage.add(InputLimit::samples, std::ssize(value.value.samples), node->place);
+  context_.usage.add(InputLimit::samples, value ? std::ssize(value->samples) : 0, node->place);
   return store_parsed(context_, *node, std::move(value), out);
 }
 
@@ -145,9 +145,9 @@ bool read_step(Context& context, const Node& node, RateStep& out) {
     return false;
   }
   auto value = read_rate_step(rate->text);
-  if (!value.ok()) context.error(rate->place, value.problem);
-  out = value.value;
-  return step.read("for", out.length) && value.ok();
+  if (!value.has_value()) context.error(rate->place, value.error());
+  out = value.value_or(RateStep{});
+  return step.read("for", out.length) && value.has_value();
 }
 
 }  // namespace

@@ -106,11 +106,11 @@ void verbs::Wait::read(ActionReader& in) {
     return;
   }
   const auto draw = read_draw(text);
-  if (!draw.ok()) {
-    in.context.error(node->place, draw.problem);
+  if (!draw) {
+    in.context.error(node->place, draw.error());
     return;
   }
-  duration = draw.value;
+  duration = *draw;
   if (in.section.has("within")) in.section.error("within", "'within' is allowed only when 'wait' has a condition");
 }
 

@@ -18,11 +18,11 @@ namespace {
 bool read_time(Context& context, const Node& node, std::string_view text, TimeSpec& time) {
   text = trimmed(text);
   const auto value = read_duration(text, true);
-  if (!value.ok()) {
-    context.error(node.place, value.problem);
+  if (!value) {
+    context.error(node.place, value.error());
     return false;
   }
-  time.time = value.value;
+  time.time = *value;
   time.from_now = text.front() == '+' || text.front() == '-';
   return true;
 }
@@ -171,8 +171,8 @@ void read_offsets(Context& context, const SectionReader& section, PartitionOffse
     AssignedPartition partition;
     if (!read_partition(context, field.key, field.place, partition.topic, partition.partition, false)) continue;
     const auto offset = read_integer(field.value.is_text() ? field.value.text : "");
-    if (offset.ok() && offset.value >= 0)
-      offsets.emplace_back(std::move(partition), offset.value);
+    if (offset && *offset >= 0)
+      offsets.emplace_back(std::move(partition), *offset);
     else
       context.error(field.value.place, "an offset must be a whole number, 0 or above");
   }
@@ -189,8 +189,8 @@ void read_offset_to(Context& context, const SectionReader& section, SeekTarget& 
   } else if (node->text.starts_with(kTimestamp)) {
     target.to = SeekTarget::To::time;
     read_time(context, *node, std::string_view{node->text}.substr(kTimestamp.size()), target.time);
-  } else if (const auto offset = read_integer(node->text); offset.ok() && offset.value >= 0) {
-    target.offset = offset.value;
+  } else if (const auto offset = read_integer(node->text); offset && *offset >= 0) {
+    target.offset = *offset;
   } else {
     context.error(node->place, "'to' must be an offset, beginning, end, or a time such as timestamp -1h");
   }
@@ -233,8 +233,8 @@ void verbs::Resend::read(ActionReader& in) {
     in.section.error("resend", "'resend' needs 'records': a list of record numbers, such as [0, 1]");
   const auto one = [&](const Node& node) {
     const auto number = read_integer(node.is_text() ? node.text : "");
-    if (number.ok() && number.value >= 0)
-      again.push_back(number.value);
+    if (number && *number >= 0)
+      again.push_back(*number);
     else
       in.context.error(node.place, "'records' must list record numbers; the producer's first record has the number 0");
   };
@@ -326,8 +326,8 @@ void verbs::SendOffsets::read(ActionReader& in) {
   const auto known = context.groups.find(group_name);
   if (known == context.groups.end())
     in.section.error("group", "unknown group " + in_quotes(group) + hint(group_name, keys_of(context.groups)));
-  else if (!number.ok() || number.value < 1 ||
-           (number.value > known->second && !context.growing_groups.contains(group_name)))
+  else if (!number || *number < 1 ||
+           (*number > known->second && !context.growing_groups.contains(group_name)))
     in.section.error("group", in_quotes(group_name) + " has no member " + in_quotes(group));
   if (slash == std::string::npos && offsets.empty() && !in.section.wrote("offsets"))
     in.section.error("group", "without 'offsets', 'group' must name a member, such as " + in_quotes(group_name + "/1") +

@@ -39,12 +39,12 @@ void read_dir(Context& context, const SectionReader& section, verbs::DiskFault& 
   const Node* node = section.field("dir") == nullptr ? nullptr : section.text("dir");
   if (node == nullptr || node->text == "all") return;
   const auto number = read_integer(node->text);
-  if (!number.ok()) {
+  if (!number) {
     disk.dir_of = read_one_partition(context, *node);
     return;
   }
-  disk.dir = static_cast<int>(std::clamp<std::int64_t>(number.value, 0, context.dirs));
-  if (number.value < 1 || number.value > context.dirs)
+  disk.dir = static_cast<int>(std::clamp<std::int64_t>(*number, 0, context.dirs));
+  if (*number < 1 || *number > context.dirs)
     context.error(node->place,
                   "there is no directory " + node->text + "; a broker has " +
                       (context.dirs == 1 ? "one (see cluster.disk.dirs)" : "1 to " + std::to_string(context.dirs)));
@@ -57,9 +57,9 @@ void read_factor(Context& context, const SectionReader& section, verbs::SlowDisk
   if (node == nullptr) return;
   const std::string_view text = trimmed(node->text);
   const auto times =
-      text.ends_with('x') ? read_decimal(trimmed(text.substr(0, text.size() - 1))) : unreadable<Decimal>("no factor");
-  const Ratio factor = times.ok() ? to_ratio(times.value) : Ratio{};
-  if (!times.ok() || factor.numerator < factor.denominator || factor.numerator > kMost * factor.denominator ||
+      read_decimal(text.ends_with('x') ? trimmed(text.substr(0, text.size() - 1)) : "");
+  const Ratio factor = times ? to_ratio(*times) : Ratio{};
+  if (!times || factor.numerator < factor.denominator || factor.numerator > kMost * factor.denominator ||
       factor.denominator > kMost) {
     context.error(node->place, in_quotes(node->text) + " is not a factor from 1x to 10000x, such as 10x");
     return;
@@ -74,10 +74,10 @@ void read_drift(Context& context, const SectionReader& section, verbs::Clock& cl
   const Node* node = section.field("drift") == nullptr ? nullptr : section.text("drift");
   if (node == nullptr) return;
   const auto value = read_with_unit(node->text, kUnits, "a drift", "100ppm");
-  if (!value.ok() || value.value > kMostPpb || value.value < -kMostPpb / 2)
-    context.error(node->place, value.ok() ? "a drift must be between -500000ppm and 1000000ppm" : value.problem);
+  if (!value || *value > kMostPpb || *value < -kMostPpb / 2)
+    context.error(node->place, value ? "a drift must be between -500000ppm and 1000000ppm" : value.error());
   else
-    clock.drift_ppb = value.value;
+    clock.drift_ppb = *value;
 }
 
 }  // namespace

@@ -24,8 +24,8 @@ void declare_rack(Context& context, const Node& entry, int id, ClusterSpec& clus
 // The entry's own reader reports an id that is not a number in range.
 void declare_broker(Context& context, const Node& entry, const Node& value, ClusterSpec& cluster) {
   const auto number = read_integer(value.text);
-  if (!number.ok() || number.value < 1 || number.value >= kFirstZooKeeperId) return;
-  const int id = static_cast<int>(number.value);
+  if (!number || *number < 1 || *number >= kFirstZooKeeperId) return;
+  const int id = static_cast<int>(*number);
   if (cluster.has_broker(id))
     return context.error(value.place, "the cluster already has broker " + value.text +
                                           "; choose a new id, or write 'start: broker " + value.text + "'");
@@ -69,7 +69,7 @@ std::optional<std::int64_t> read_throttle(ActionReader& in) {
   const std::string_view text = node->text;
   if (text == "none") return kUnlimited;
   const auto rate = text.ends_with("/s") ? read_size(text.substr(0, text.size() - 2)) : read_integer(text);
-  if (rate.ok() && rate.value >= 0) return rate.value;
+  if (rate && *rate >= 0) return *rate;
   in.context.error(node->place, "'throttle' must be a rate such as 10MB/s, a number of bytes per second, or none");
   return std::nullopt;
 }
@@ -162,9 +162,9 @@ void verbs::Reassign::read(ActionReader& in) {
   for (const Node* node : brokers) {
     const auto id = read_integer(node->text);
     // The controller rejects an unknown broker, and the entry may expect that.
-    const bool rejected = gets != nullptr && id.ok() && id.value >= 1 && id.value < kFirstZooKeeperId &&
+    const bool rejected = gets != nullptr && id && *id >= 1 && *id < kFirstZooKeeperId &&
                           gets->value.text == "INVALID_REPLICA_ASSIGNMENT" && !throttle;
-    replicas.push_back(rejected ? static_cast<int>(id.value) : read_broker_id(in.context, node->text, node->place));
+    replicas.push_back(rejected ? static_cast<int>(*id) : read_broker_id(in.context, node->text, node->place));
   }
 }
 

@@ -129,7 +129,7 @@ void declare_topics(Context& context, const Node& node, const Field& head, const
     const Node* value = node.find(key);
     if (value == nullptr || !value->is_text()) return otherwise;
     const auto read = read_integer(value->text);
-    return read.ok() && read.value >= 1 && read.value <= 10000 ? static_cast<int>(read.value) : otherwise;
+    return read && *read >= 1 && *read <= 10000 ? static_cast<int>(*read) : otherwise;
   };
   if (verb.is<verbs::AddPartitions>()) {
     const auto known = context.topics.find(head.value.text);
@@ -215,8 +215,8 @@ void verbs::DeleteRecords::read(ActionReader& in) {
   const auto offset = read_integer(node->text);
   if (node->text == "end")
     before = -1;
-  else if (offset.ok() && offset.value >= -1)
-    before = offset.value;
+  else if (offset && *offset >= -1)
+    before = *offset;
   else
     in.context.error(node->place, "'before' must be the first offset to keep, or end");
 }

@@ -17,18 +17,18 @@ void read_every(Context& context, const Node& node, When& when) {
     const std::size_t at = text.find(word);
     if (at == std::string_view::npos) return;
     const auto value = read_duration(text.substr(at + word.size()));
-    if (!value.ok()) context.error(node.place, value.problem);
-    out = value.value;
+    if (!value) context.error(node.place, value.error());
+    out = value.value_or(Duration{});
     text = trimmed(text.substr(0, at));
   };
   part(" until ", when.until);
   part(" from ", when.from);
   const auto period = read_duration(text);
   when.kind = When::Kind::every;
-  when.period = period.value;
-  if (!period.ok())
-    context.error(node.place, period.problem + " (every: 20s from 1min until 5min)");
-  else if (period.value <= Duration{})
+  when.period = period.value_or(Duration{});
+  if (!period)
+    context.error(node.place, period.error() + " (every: 20s from 1min until 5min)");
+  else if (*period <= Duration{})
     context.error(node.place, "'every' needs a period above 0");
   if (when.until != Duration{} && when.until < when.from) context.error(node.place, "'every' ends before it begins");
 }
@@ -66,7 +66,7 @@ void read_when(Context& context, const SectionReader& section, When& when) {
     if (id == nullptr) return;
     when.id = id->text;
     if (context.ids.contains(when.id)) return;
-    if (read_draw(when.id).ok())
+    if (read_draw(when.id))
       context.error(id->place, "'after' needs the id of an entry, not a time; write 'at: " + when.id +
                                    "', or name an entry and add 'delay: " + when.id + "'");
     else

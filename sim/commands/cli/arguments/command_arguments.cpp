@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <expected>
 
 #include "sim/commands/cli/arguments/argument_errors.hpp"
 #include "sim/commands/cli/command_help.hpp"
@@ -97,8 +98,8 @@ void add_jobs(CLI::App& command, std::size_t& jobs) {
 }
 
 std::string check_time(const std::string& text) {
-  const Read<Duration> time = read_timeout(text);
-  return time.ok() && time.value > Duration{} ? "" : "'" + text + "' is not a time above 0, such as 30s";
+  const auto time = read_timeout(text);
+  return time && *time > Duration{} ? "" : "'" + text + "' is not a time above 0, such as 30s";
 }
 
 void add_limits(CLI::App& command, Arguments& arguments) {
@@ -113,7 +114,7 @@ template <class Time>
 void add_time(CLI::App& command, const char* name, Time& time, const char* text) {
   command
       .add_option_function<std::string>(
-          name, [&time](const std::string& given) { time = std::min<Duration>(read_timeout(given).value, 24h); }, text)
+          name, [&time](const std::string& given) { time = std::min<Duration>(read_timeout(given).value_or(Duration{}), 24h); }, text)
       ->option_text("TIME")
       ->check(check_time);
 }
@@ -193,7 +194,7 @@ void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
   ServeOptions& options = arguments.serve;
   const auto check_size = [](const std::string& text) -> std::string {
     const auto size = read_size(text);
-    return size.ok() && size.value > 0 && size.value <= (std::int64_t{1} << 40) ? "" : "write a size, such as 64MiB";
+    return size && *size > 0 && *size <= (std::int64_t{1} << 40) ? "" : "write a size, such as 64MiB";
   };
   serve.add_option("FILE", options.run.files, "A scenario file or the name of a lesson. The default is three brokers.")
       ->expected(0, 1);
@@ -545,7 +546,7 @@ std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range(const std::str
   return std::pair{*first, *last};
 }
 
-Read<Duration> read_timeout(const std::string& text) {
+std::expected<Duration, std::string> read_timeout(const std::string& text) {
   return read_duration(text.find_first_not_of("0123456789.") == std::string::npos ? text + "s" : text);
 }
 

@@ -3,6 +3,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include <expected>
+
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/review/review_command.hpp"
 #include "sim/commands/cli/serve/serve_command.hpp"
@@ -44,6 +46,6 @@ void describe(CLI::App& app, Arguments& arguments);
 /// "1..50", or "50" for the same.
 std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range(const std::string& text);
 /// A number without a unit is in seconds.
-Read<Duration> read_timeout(const std::string& text);
+std::expected<Duration, std::string> read_timeout(const std::string& text);
 
 }  // namespace kafkasim::sim

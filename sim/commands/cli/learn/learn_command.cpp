@@ -167,9 +167,9 @@ class Learner {
     std::string text = picture == run.pictures.rend() ? "" : record_boxes(*picture, columns_, &terms) + "\n";
     if (before != kNever || run.result.shown.empty()) return text;
     for (const ShownValue& shown : run.result.shown) {
-      const Read<Duration> time = read_duration(shown.value);
-      const bool is_time = time.ok() && shown.value.find(' ') != std::string::npos;
-      text += text_.paragraph(shown.label + ": " + (is_time ? short_duration(time.value) : shown.value), 2);
+      const auto time = read_duration(shown.value);
+      const bool is_time = time && shown.value.find(' ') != std::string::npos;
+      text += text_.paragraph(shown.label + ": " + (is_time ? short_duration(*time) : shown.value), 2);
     }
     return text + "\n";
   }

@@ -39,9 +39,9 @@ StudentReply read_reply(std::size_t answers, const Terminal& terminal) {
       return {};
     }
     if (line->empty()) return {StudentReply::Kind::skip};
-    const Read<std::int64_t> number = read_integer(*line);
-    if (number.ok() && number.value >= 1 && number.value <= static_cast<std::int64_t>(answers))
-      return {StudentReply::Kind::answer, static_cast<std::size_t>(number.value) - 1};
+    const auto number = read_integer(*line);
+    if (number && *number >= 1 && *number <= static_cast<std::int64_t>(answers))
+      return {StudentReply::Kind::answer, static_cast<std::size_t>(*number) - 1};
     const std::string problem = say("drill.invalid-answer", {{"input", in_quotes(*line)}, {"count", answers}});
     if (!terminal.in_is_terminal) throw OutputError{problem};
     terminal.out << printable_line(problem) << "\n";

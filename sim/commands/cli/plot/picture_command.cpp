@@ -27,9 +27,9 @@ namespace fs = std::filesystem;
 
 std::optional<double> seconds_option(const std::string& name, const std::string& text) {
   if (text.empty()) return std::nullopt;
-  const Read<Duration> time = read_duration(text);
-  if (!time.ok()) throw OutputError{name + ": '" + text + "' is not a time; write it as 8s or 2min"};
-  return static_cast<double>(time.value.count()) / 1e9;
+  const auto time = read_duration(text);
+  if (!time) throw OutputError{name + ": '" + text + "' is not a time; write it as 8s or 2min"};
+  return static_cast<double>(time->count()) / 1e9;
 }
 
 SlideOptions slide_options(const PlotOptions& options) {

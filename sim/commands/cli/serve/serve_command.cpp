@@ -133,8 +133,8 @@ void read_advertised(std::string text, wire::SessionSettings& settings) {
   if (const std::size_t colon = text.rfind(':');
       colon != std::string::npos && !text.ends_with(']') && wire::kind_of_address(text) == wire::AddressKind::invalid) {
     const auto port = read_integer(text.substr(colon + 1));
-    if (!port.ok() || port.value < 1 || port.value > 65'535) throw OutputError{problem};
-    settings.advertised_port = static_cast<std::int32_t>(port.value);
+    if (!port || *port < 1 || *port > 65'535) throw OutputError{problem};
+    settings.advertised_port = static_cast<std::int32_t>(*port);
     text.resize(colon);
   }
   if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
@@ -180,11 +180,11 @@ wire::SessionSettings session_settings(const ServeOptions& options, const Termin
       .security = options.security,
       .feed = wire::read_feeds(options.processes.feeds),
       .restarts_worker = options.restarts_worker,
-      .limits = {read_size(options.max_batch).value, options.max_names, options.max_partitions},
+      .limits = {read_size(options.max_batch).value_or(0), options.max_names, options.max_partitions},
       .max_connections = options.max_connections,
       .quiet = options.run.quiet,
       .keeps_stdout_clean = options.run.json};
-  if (!options.max_journal.empty()) settings.max_journal_bytes = read_size(options.max_journal).value;
+  if (!options.max_journal.empty()) settings.max_journal_bytes = read_size(options.max_journal).value_or(0);
   if (const char* test = std::getenv(wire::kTestVariable)) {
     settings.test = wire::TestPlan::of(test);
     settings.keeps_stdout_clean = true;  // each process has one log

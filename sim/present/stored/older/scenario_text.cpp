@@ -32,7 +32,7 @@ MetricNames names_in(const Node& root, const std::string& text, bool is_served) 
     if (const Node* clients = root.find(section))
       for (const Field& client : clients->fields) {
         const Node* share = client.value.find("share");
-        names.roles[client.key] = share != nullptr && read_boolean(share->text).value ? "share_group" : role;
+        names.roles[client.key] = share != nullptr && read_boolean(share->text).value_or(false) ? "share_group" : role;
       }
   return names;
 }
@@ -102,7 +102,7 @@ void convert_set(const std::string& set, const Node& root, ConvertedScenario& co
     if (start == 0) value = yaml_text(setting.fields.front().value, YamlStyle::one_line);
   }
   // A number replaced the map of the members. Today it keeps their overrides.
-  if (start == 0 && ends_with_key(path, "members") && read_integer(value).ok() && has_member_map(root))
+  if (start == 0 && ends_with_key(path, "members") && read_integer(value) && has_member_map(root))
     converted.sets.push_back(path + "=null");
   converted.sets.push_back(set.substr(0, start) + path + "=" + value);
 }

@@ -80,8 +80,8 @@ std::int64_t milliseconds(std::string_view text) {
     }
     while (figures.size() > 1 && figures.front() == '0') figures.erase(0, 1);
     const auto number = read_integer(figures);
-    if (!is_number(figures) || !number.ok() || scale == 0 || number.value > kMaxSum / scale) return -1;
-    sum += number.value * scale;
+    if (!is_number(figures) || !number || scale == 0 || *number > kMaxSum / scale) return -1;
+    sum += *number * scale;
     text.remove_prefix(end);
   }
   return sum / 1'000'000;
@@ -150,8 +150,8 @@ std::string kafka_value(std::string_view setting, const std::string& value) {
   const std::string unit = text.substr(digits);
   const int shift = unit == "b" ? 0 : unit == "kb" ? 10 : unit == "mb" ? 20 : unit == "gb" ? 30 : -1;
   const auto count = read_integer(text.substr(0, digits));
-  return shift >= 0 && count.ok() && count.value < (std::int64_t{1} << (62 - shift))
-             ? std::to_string(count.value << shift)
+  return shift >= 0 && count && *count < (std::int64_t{1} << (62 - shift))
+             ? std::to_string(*count << shift)
              : value;
 }
 

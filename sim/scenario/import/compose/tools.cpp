@@ -208,8 +208,8 @@ class ToolCall {
         const auto amount = read_integer(entry.substr(equals + 1));
         if (key.starts_with("SCRAM-"))
           imported_.omit(tool_ + " " + key, "", OmissionKind::deployment);
-        else if (is_user && amount.ok() && has_word("producer_byte_rate consumer_byte_rate request_percentage", key))
-          user_named(name).quotas[key] = std::to_string(amount.value) + (key.ends_with("rate") ? "B/s" : "");
+        else if (is_user && amount && has_word("producer_byte_rate consumer_byte_rate request_percentage", key))
+          user_named(name).quotas[key] = std::to_string(*amount) + (key.ends_with("rate") ? "B/s" : "");
         else
           imported_.omit(tool_ + " " + key, "only topic settings and the quotas of named users are imported");
       }

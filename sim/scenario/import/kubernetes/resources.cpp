@@ -102,7 +102,7 @@ std::string disk_size(const Node* quantity, const std::string& written, Imported
   if (is_blank(quantity)) return "";
   std::string size = text_of(quantity) + "B";
   if (size.ends_with("kB")) size[size.size() - 2] = 'K';
-  if (const auto bytes = read_size(size); bytes.ok() && bytes.value >= 1'000'000) return size;
+  if (const auto bytes = read_size(size); bytes && *bytes >= 1'000'000) return size;
   imported.omit(written, "not a size of 1M or more, such as 100Gi; the disk is unlimited");
   return "";
 }

@@ -45,8 +45,8 @@ void read_user_quotas(const Node* quotas, ImportedUser& user, ImportedConfig& im
        {Quota{"producerByteRate", "producer_byte_rate", "B/s"}, Quota{"consumerByteRate", "consumer_byte_rate", "B/s"},
         Quota{"requestPercentage", "request_percentage", ""}}) {
     if (is_blank(at(quotas, quota.key))) continue;
-    if (const auto number = read_integer(text_at(quotas, quota.key)); number.ok() && number.value > 0)
-      user.quotas[quota.name] = std::to_string(number.value) + quota.unit;
+    if (const auto number = read_integer(text_at(quotas, quota.key)); number && *number > 0)
+      user.quotas[quota.name] = std::to_string(*number) + quota.unit;
     else
       imported.omit(std::string{"spec.quotas."} + quota.key, "not a positive whole number");
   }

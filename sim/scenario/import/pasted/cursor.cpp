@@ -105,7 +105,7 @@ std::string_view before(std::string_view text, std::string_view mark) { return t
 int id_in(std::string_view text) {
   if (!consists_of(text, kDigits)) return -1;
   const auto number = read_integer(text);
-  return number.ok() && number.value < std::numeric_limits<int>::max() ? static_cast<int>(number.value) : -1;
+  return number && *number < std::numeric_limits<int>::max() ? static_cast<int>(*number) : -1;
 }
 
 }  // namespace kafkasim::sim::pasted

@@ -34,8 +34,8 @@ std::optional<PayloadPlan> payload_plan_of(std::string_view text) {
   if (at == std::string_view::npos) return std::nullopt;
   const auto second = payload_kind_of(text.substr(0, at));
   const auto time = read_duration(trimmed(text.substr(at + kAt.size())));
-  if (!second || !time.ok()) return std::nullopt;
-  return PayloadPlan{*first, *second, kStart + time.value};
+  if (!second || !time) return std::nullopt;
+  return PayloadPlan{*first, *second, kStart + *time};
 }
 
 // A header has its key, its value and their two lengths. The count of the headers grows beyond one byte from 64 on.
@@ -44,11 +44,11 @@ std::int64_t read_header_bytes(Context& context, const Node& headers) {
   std::int64_t bytes = varint_bytes(std::ssize(headers.fields)) - 1;
   for (const Field& header : headers.fields) {
     const auto size = read_size(header.value.text);
-    if (!size.ok() || size.value > kLargestHeader) {
+    if (!size || *size > kLargestHeader) {
       context.error(header.value.place, "a header needs the size of its value, from 0B to 1GiB, such as 55B");
       continue;
     }
-    bytes += varint_bytes(std::ssize(header.key)) + std::ssize(header.key) + varint_bytes(size.value) + size.value;
+    bytes += varint_bytes(std::ssize(header.key)) + std::ssize(header.key) + varint_bytes(*size) + *size;
   }
   return bytes;
 }

@@ -13,16 +13,16 @@ std::vector<int> read_table_row(Context& context, const Field& row, const std::v
   std::vector<int> partitions;
   for (const Node* item : items) {
     const auto number = read_integer(item->is_text() ? item->text : "");
-    if (!number.ok() || number.value < 0 || number.value > 1'000'000) {
+    if (!number || *number < 0 || *number > 1'000'000) {
       context.error(item->place, in_quotes(row.key) + " needs " + (row.key == "others" ? "hash, " : "") +
                                      "a partition number or a list of them, such as [0, 1, 2]");
       continue;
     }
     for (const std::string& topic : topics)
-      if (const auto found = context.topics.find(topic); found != context.topics.end() && number.value >= found->second)
-        context.error(item->place, in_quotes(topic) + " has no partition " + std::to_string(number.value) +
+      if (const auto found = context.topics.find(topic); found != context.topics.end() && *number >= found->second)
+        context.error(item->place, in_quotes(topic) + " has no partition " + std::to_string(*number) +
                                        "; the last partition is " + std::to_string(found->second - 1));
-    partitions.push_back(static_cast<int>(number.value));
+    partitions.push_back(static_cast<int>(*number));
   }
   return partitions;
 }
@@ -31,7 +31,7 @@ std::vector<int> read_table_row(Context& context, const Field& row, const std::v
 bool generates_key(const KeySpec& model, const std::string& key) {
   if (model.kind == KeySpec::Kind::constant) return key == model.constant;
   const auto number = read_integer(key.empty() ? key : key.substr(1));
-  return number.ok() && number.value >= 0 && number.value < model.keys && key == "k" + std::to_string(number.value);
+  return number && *number >= 0 && *number < model.keys && key == "k" + std::to_string(*number);
 }
 
 }  // namespace

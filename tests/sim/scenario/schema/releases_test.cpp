@@ -31,7 +31,7 @@ std::vector<RecordedDefault> recorded_defaults() {
     std::istringstream stream{line};
     const std::vector<std::string> words{std::istream_iterator<std::string>{stream}, {}};
     if (releases.empty()) {
-      for (const std::string& word : words) releases.push_back(read_release(word).value);
+      for (const std::string& word : words) releases.push_back(read_release(word).value());
       continue;
     }
     Section section = Section::broker;
@@ -70,19 +70,19 @@ JsonValue changes_between(const char* from, const char* to) {
 }  // namespace
 
 TEST_CASE("a series stands for one of its releases", "[releases]") {
-  CHECK(read_release("0.10").value == Release{0, 10, 2});
-  CHECK(read_release("0.10.0").value == Release{0, 10, 0});
-  CHECK(read_release("0.11.0.3").value == Release{0, 11, 0});
-  CHECK(read_release("2.8").value == Release{2, 8, 2});
-  CHECK(read_release("4.3").value == kDefaultRelease);
-  CHECK(read_release("3.9.2").value == Release{3, 9, 2});
-  CHECK(read_release("4.3.1").value == kDefaultRelease);
-  CHECK(read_release("4.3.2").value == kDefaultRelease);
-  CHECK(read_release("3.9.256").value == Release{3, 9, 2});
-  CHECK(read_release("4.4").value == kNewestRelease);
-  CHECK(read_release("4.4.1").value == kNewestRelease);
+  CHECK(read_release("0.10").value() == Release{0, 10, 2});
+  CHECK(read_release("0.10.0").value() == Release{0, 10, 0});
+  CHECK(read_release("0.11.0.3").value() == Release{0, 11, 0});
+  CHECK(read_release("2.8").value() == Release{2, 8, 2});
+  CHECK(read_release("4.3").value() == kDefaultRelease);
+  CHECK(read_release("3.9.2").value() == Release{3, 9, 2});
+  CHECK(read_release("4.3.1").value() == kDefaultRelease);
+  CHECK(read_release("4.3.2").value() == kDefaultRelease);
+  CHECK(read_release("3.9.256").value() == Release{3, 9, 2});
+  CHECK(read_release("4.4").value() == kNewestRelease);
+  CHECK(read_release("4.4.1").value() == kNewestRelease);
   for (const char* text : {"", "4", "0.1", "0.9", "2.9", "0.10.3", "2.8.2.1", "2.8.", "2.-8", "2.08", "4.5", "latest"})
-    CHECK_FALSE(read_release(text).ok());
+    CHECK_FALSE(read_release(text).has_value());
 }
 
 TEST_CASE("a rule is on from its release on", "[releases]") {
@@ -97,7 +97,7 @@ TEST_CASE("a rule is on from its release on", "[releases]") {
   CHECK_FALSE(rules_of({4, 0, 0}).fixed_heartbeat_retry);
   for (const NamedRule& rule : named_rules()) {
     INFO(rule.name);
-    CHECK(read_release(release_name(rule.since)).ok());
+    CHECK(read_release(release_name(rule.since)).has_value());
     CHECK_FALSE(rules_of({0, 10, 0}).*rule.member);
     CHECK(rules_of(kNewestRelease).*rule.member);
   }
