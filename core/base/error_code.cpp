@@ -204,18 +204,12 @@ std::vector<std::string> error_code_names() {
   return names;
 }
 
-bool parse_error_code(std::string_view text, ErrorCode& out) {
+std::optional<ErrorCode> parse_error_code(std::string_view text) {
   for (const Row& r : kRows)
-    if (r.name == text) {
-      out = r.code;
-      return true;
-    }
+    if (r.name == text) return r.code;
   for (const auto& [code, librdkafka] : kLibrdkafkaNames)
-    if (!text.empty() && librdkafka == text) {
-      out = code;
-      return true;
-    }
-  return false;
+    if (!text.empty() && librdkafka == text) return code;
+  return std::nullopt;
 }
 
 }  // namespace kafkasim

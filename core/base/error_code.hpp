@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 namespace kafkasim {
@@ -137,7 +138,7 @@ bool is_authorization_error(ErrorCode code);
 bool retriable(ErrorCode code);
 /// Retriable and the client refreshes its metadata (P-34, "M").
 bool invalidates_metadata(ErrorCode code);
-/// The code of that Kafka name; false when there is none.
-bool parse_error_code(std::string_view text, ErrorCode& out);
+/// The code of that Kafka name; empty when there is none.
+std::optional<ErrorCode> parse_error_code(std::string_view text);
 
 }  // namespace kafkasim

@@ -77,16 +77,16 @@ void GroupCoordinator::on_resigned(std::int32_t partition, Turn& turn) {
 
 void GroupCoordinator::on_timer(Turn& turn) {
   armed_ = kNever;
-  for (DeadlineKey due; deadlines_.take_due(turn.now, due);) {
-    const Route to = route(due.group);
+  while (const auto due = deadlines_.take_due(turn.now)) {
+    const Route to = route(due->group);
     INVARIANT(to.shard != nullptr, "deadlines end with the leadership");
-    if (consumer_group(due.group) != nullptr) {
+    if (consumer_group(due->group) != nullptr) {
       // The next deadline waits for the next turn, when it is known whether the log has accepted this write.
-      if (on_consumer_deadline(to, due, turn)) return arm(turn);
+      if (on_consumer_deadline(to, *due, turn)) return arm(turn);
       continue;
     }
     GroupStep step{turn, config_, deadlines_};
-    to.shard->groups.at(due.group).on_deadline(due, step);
+    to.shard->groups.at(due->group).on_deadline(*due, step);
     group_wrote(*to.shard, to.partition, step);
   }
   for (auto& [partition, shard] : shards_) {

@@ -30,11 +30,11 @@ Instant Deadlines::of(const DeadlineKey& key) const {
   return found == by_key_.end() ? kNever : found->second.first;
 }
 
-bool Deadlines::take_due(Instant now, DeadlineKey& out) {
-  if (next() > now || by_time_.empty()) return false;
-  out = by_time_.begin()->second;
-  cancel(DeadlineKey{out});
-  return true;
+std::optional<DeadlineKey> Deadlines::take_due(Instant now) {
+  if (next() > now || by_time_.empty()) return std::nullopt;
+  DeadlineKey key = by_time_.begin()->second;
+  cancel(key);
+  return key;
 }
 
 std::map<DeadlineKey, Instant> Deadlines::of(GroupId group) const {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <tuple>
 #include <utility>
 
@@ -46,7 +47,7 @@ class Deadlines {
   /// kNever when not set.
   Instant of(const DeadlineKey& key) const;
   /// Takes out the earliest one with at <= now.
-  bool take_due(Instant now, DeadlineKey& out);
+  std::optional<DeadlineKey> take_due(Instant now);
   /// Of one group, in key order.
   std::map<DeadlineKey, Instant> of(GroupId group) const;
 

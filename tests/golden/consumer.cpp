@@ -182,7 +182,7 @@ class FetcherScript {
       const Json& part = event.at("partitions").at(name);
       FetchResponse::Partition answer;
       answer.partition = id(name);
-      parse_error_code(part.at("error").get<std::string>(), answer.error);
+      answer.error = parse_error_code(part.at("error").get<std::string>()).value_or(answer.error);
       answer.high_watermark = offset(part.at("high_watermark"));
       answer.last_stable_offset = offset(part.at("last_stable_offset"));
       answer.preferred_read_replica = consumer_node(part.value("preferred_replica", -1));
@@ -450,9 +450,8 @@ bool omits_denied_metadata(const Json& golden_case) {
 }
 // Whether the case contains, at any depth, an error that the simulator does not model.
 bool has_unknown_error(const Json& part) {
-  ErrorCode known = ErrorCode::NONE;
   if (part.is_object() && part.contains("error") && part.at("error").is_string() &&
-      !parse_error_code(part.at("error").get<std::string>(), known))
+      !parse_error_code(part.at("error").get<std::string>()))
     return true;
   if (part.is_object() && part.contains("throws") && part.at("throws").get<std::string>().starts_with("Wakeup"))
     return true;

@@ -50,8 +50,7 @@ core::ParkedFacts facts_of(const Json& c) {
 /// Words of the recorder's own for one of our verdicts are not judged: `complete` is.
 bool known_reason(const std::string& reason) {
   static constexpr std::string_view kOurs[] = {"diverging_epoch", "truncated", "older_segment", "min_bytes", "wait"};
-  ErrorCode error = ErrorCode::NONE;
-  return std::find(std::begin(kOurs), std::end(kOurs), reason) != std::end(kOurs) || parse_error_code(reason, error);
+  return std::find(std::begin(kOurs), std::end(kOurs), reason) != std::end(kOurs) || parse_error_code(reason);
 }
 
 std::string reason_of(core::ParkedVerdict verdict, const core::ParkedFacts& facts, bool enough) {

@@ -104,8 +104,7 @@ void GroupScript::perform(std::size_t index, const Json& step, Choices& choices)
   } else if (op == "commit") {
     coordinator_.on_offset_commit(token, {group_id(step), generation(), member, {}, text_of(step, "instance")}, turn);
   } else if (op == "log_append_result") {
-    ErrorCode error = ErrorCode::NONE;
-    if (!parse_error_code(step.at("error").get<std::string>(), error)) throw std::runtime_error{"unknown error"};
+    const ErrorCode error = parse_error_code(step.at("error").get<std::string>()).value();
     if (writes_.empty()) return;  // told of an operation that wrote nothing
     const std::uint64_t oldest = writes_.front();
     writes_.erase(writes_.begin());

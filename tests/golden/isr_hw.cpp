@@ -159,7 +159,9 @@ class LeaderScript {
       response.leader_epoch = request.leader_epoch;
       for (const auto& member : request.new_isr) response.isr.push_back(member.broker);
       response.partition_epoch = PartitionEpoch{step.value("partition_epoch", request.partition_epoch.value() + 1)};
-    } else if (!parse_error_code(result, response.error)) {
+    } else if (const auto error = parse_error_code(result)) {
+      response.error = *error;
+    } else {
       throw std::invalid_argument("result " + result);
     }
     partition_.on_alter_response(response, view());

@@ -20,7 +20,7 @@ std::string joined(const std::vector<std::string>& words) {
 ErrorCode error_in(const Json& recorded) {
   ErrorCode error = ErrorCode::NONE;
   if (recorded.is_object() && recorded.contains("error"))
-    parse_error_code(recorded.at("error").get<std::string>(), error);
+    error = parse_error_code(recorded.at("error").get<std::string>()).value_or(error);
   if (recorded.is_structured())
     for (const Json& part : recorded)
       if (error == ErrorCode::NONE) error = error_in(part);

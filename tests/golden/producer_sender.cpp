@@ -155,8 +155,7 @@ class SenderScript {
         return disconnect(request.channel);
       }
       const Json& recorded = answer.at("resp");
-      ErrorCode error{};
-      if (!parse_error_code(recorded.at("error").get<std::string>(), error)) throw std::logic_error{"no such error"};
+      const ErrorCode error = parse_error_code(recorded.at("error").get<std::string>()).value();
       return respond(request, InitProducerIdResponse{error, ProducerId{integer(recorded.at("producer_id"))},
                                                      ProducerEpoch{recorded.at("producer_epoch").get<std::int16_t>()}});
     }
@@ -167,8 +166,7 @@ class SenderScript {
     ProduceResponse response;
     std::set<std::int32_t> places;
     for (const auto& [name, recorded] : answer.at("partitions").items()) {
-      ErrorCode error{};
-      if (!parse_error_code(recorded.at("error").get<std::string>(), error)) throw std::logic_error{"no such error"};
+      const ErrorCode error = parse_error_code(recorded.at("error").get<std::string>()).value();
       response.partitions.push_back(
           {{kSenderTopic, place_of(name)}, error, offset(recorded.at("offset")), offset(recorded.at("log_start")), {}});
       places.insert(place_of(name));

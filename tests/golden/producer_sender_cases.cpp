@@ -196,8 +196,8 @@ bool has_unknown_errors(const Json& golden_case) {
     for (const Json& nested : nested_events(event)) {
       const Json partitions = nested.value("partitions", Json::object());  // items() does not keep a temporary alive.
       for (const auto& [name, result] : partitions.items())
-        if (ErrorCode error{}; !parse_error_code(result.at("error").get<std::string>(), error) ||
-                               error == ErrorCode::CLUSTER_AUTHORIZATION_FAILED)
+        if (const auto error = parse_error_code(result.at("error").get<std::string>());
+            !error || error == ErrorCode::CLUSTER_AUTHORIZATION_FAILED)
           return true;
     }
   return false;

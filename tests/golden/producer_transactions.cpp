@@ -28,9 +28,9 @@ bool any_event(const Json& events, Predicate predicate) {
 }
 
 ErrorCode transaction_error(const Json& text) {
-  ErrorCode code{};
-  if (!parse_error_code(text.get<std::string>(), code)) throw std::runtime_error{"unknown error " + text.dump()};
-  return code;
+  const auto code = parse_error_code(text.get<std::string>());
+  if (!code) throw std::runtime_error{"unknown error " + text.dump()};
+  return *code;
 }
 
 // The name of the exception that the application sees, or "" for no error.

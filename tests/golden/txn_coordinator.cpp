@@ -103,8 +103,7 @@ class Script {
                                  step.at("result") == "COMMIT", version_ == 2},
                                 ids_, t);
       } else if (op == "log_append_result") {
-        ErrorCode error{};
-        if (!parse_error_code(step.at("error").get<std::string>(), error)) throw std::invalid_argument("error");
+        const ErrorCode error = parse_error_code(step.at("error").get<std::string>()).value();
         const std::uint64_t token = appends_.front();
         appends_.pop_front();
         coordinator_.on_write_done(token, error, t);

@@ -294,7 +294,9 @@ std::string ReplicaSet::alter(const Command& command) {
     response.partition_epoch = PartitionEpoch{request.partition_epoch.value() + 1};
     registration_.isr = response.isr;
     registration_.partition_epoch = response.partition_epoch;
-  } else if (!parse_error_code(verdict, response.error)) {
+  } else if (const auto error = parse_error_code(verdict)) {
+    response.error = *error;
+  } else {
     throw std::runtime_error{"no such error: " + verdict};
   }
   Partition& replica = running(id);

@@ -106,12 +106,12 @@ void ShareGroupCoordinator::on_timer(const ShareContext& context) {
       context.turn.out.note(ShareGroupChanged{id, group.record().epoch, size, ShareGroupChanged::Reason::loaded});
     }
   }
-  for (DeadlineKey due; sessions_.take_due(context.turn.now, due);) {
-    const ShareGroup* const group = find(due.group, context.replicas);
+  while (const auto due = sessions_.take_due(context.turn.now)) {
+    const ShareGroup* const group = find(due->group, context.replicas);
     if (group == nullptr) continue;  // __consumer_offsets has grown, so the group has another coordinator
     const auto reason = ShareGroupChanged::Reason::session_expired;
-    if (apply(due.group, group->remove(due.member, reason, context.replicas.image()), context) != ErrorCode::NONE)
-      sessions_.set(due, later(context.turn.now, 500ms));  // Kafka's coordinator retries a timer after this time
+    if (apply(due->group, group->remove(due->member, reason, context.replicas.image()), context) != ErrorCode::NONE)
+      sessions_.set(*due, later(context.turn.now, 500ms));  // Kafka's coordinator retries a timer after this time
   }
 }
 

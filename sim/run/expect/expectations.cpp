@@ -40,9 +40,9 @@ Outcome evaluate_item(const ExpectLine& item, const View& view, const Verdict& v
 /// An error code and its Java exception count as the same result.
 bool same_result(const std::string& got, const std::string& wanted) {
   if (got == wanted) return true;
-  ErrorCode code{};
-  if (parse_error_code(wanted, code) && exception_name(code) == got) return true;
-  return parse_error_code(got, code) && (exception_name(code) == wanted || name(code) == wanted);
+  if (const auto code = parse_error_code(wanted); code && exception_name(*code) == got) return true;
+  const auto code = parse_error_code(got);
+  return code && (exception_name(*code) == wanted || name(*code) == wanted);
 }
 
 // A test of a real application proves nothing if the application fails, or if it ends before a fault is applied.

@@ -230,9 +230,8 @@ StateInstants instants_of(World& world) {
 
 void postpone(core::Deadlines& deadlines, Duration gap) {
   std::vector<std::pair<core::DeadlineKey, Instant>> moved;
-  core::DeadlineKey key;
-  for (Instant at = deadlines.next(); deadlines.take_due(at, key); at = deadlines.next())
-    moved.emplace_back(key, later(at, gap));
+  for (Instant at = deadlines.next(); const auto key = deadlines.take_due(at); at = deadlines.next())
+    moved.emplace_back(*key, later(at, gap));
   for (const auto& [of, at] : moved) deadlines.set(of, at);
 }
 

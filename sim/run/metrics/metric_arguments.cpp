@@ -154,8 +154,7 @@ struct Binder {
     if (set_broker(words)) return true;
     if (words.size() == 2 && words[0] == "controller") {
       const auto id = read_integer(words[1]);
-      if (!id || !std::in_range<int>(*id) || !scenario.cluster.is_voter(static_cast<int>(*id)))
-        return false;
+      if (!id || !std::in_range<int>(*id) || !scenario.cluster.is_voter(static_cast<int>(*id))) return false;
       subject.process = (scenario.cluster.combined ? "broker " : "controller ") + std::to_string(*id);
       return true;
     }
@@ -241,9 +240,8 @@ struct Binder {
     }
     if (kind == "step") return pause_part_named(only).has_value() && (subject.word = only, true);
     if (kind == "error") {
-      ErrorCode code{};
       subject.word = only;
-      return parse_error_code(only, code);
+      return parse_error_code(only).has_value();
     }
     if (kind == "hold") {
       for (std::size_t i = 0; i < scenario.timeline.size(); ++i)

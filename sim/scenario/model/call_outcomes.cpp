@@ -324,16 +324,16 @@ bool sorted_contains(const std::string_view (&names)[N], std::string_view name) 
 }  // namespace
 
 bool is_exception(std::string_view name) {
-  ErrorCode code{};  // librdkafka reports errors by their names
+  const auto code = parse_error_code(name);  // librdkafka reports errors by their names
   return sorted_contains(kExceptions, name) || sorted_contains(kLibrdkafkaConsumerErrors, name) ||
-         (parse_error_code(name, code) && librdkafka_name(code) == name);
+         (code && librdkafka_name(*code) == name);
 }
 std::vector<std::string> exception_names() { return {std::begin(kExceptions), std::end(kExceptions)}; }
 
 bool is_call_outcome(std::string_view text) {
-  ErrorCode code{};  // ErrorCode also has the errors that clients raise locally
+  const auto code = parse_error_code(text);  // ErrorCode also has the errors that clients raise locally
   return text == "ok" || is_exception(text) || sorted_contains(kProtocolErrors, text) ||
-         (parse_error_code(text, code) && code != ErrorCode::NONE);
+         (code && *code != ErrorCode::NONE);
 }
 std::vector<std::string> error_names() {
   std::vector<std::string> names = exception_names();

@@ -60,13 +60,12 @@ void read_head(Context& context, const SectionReader& top, Scenario& scenario) {
   if (!top.wrote("name")) top.error("name", "a scenario needs a 'name'");
   top.read("about", scenario.about);
   read_release_and_rules(context, top, scenario);
-  std::int64_t seed = 1;
-  if (top.read("seed", seed)) scenario.seed = static_cast<std::uint64_t>(seed);
+  if (const auto seed = top.get<std::int64_t>("seed")) scenario.seed = static_cast<std::uint64_t>(*seed);
   top.read("duration", scenario.duration);
   read_recovery(context, top, scenario);
   top.read("settle", scenario.settle);
   top.read("skip.idle", scenario.skip_idle);
-  if (std::string start; top.read("start", start)) {
+  if (const auto start = top.get<std::string>("start")) {
     scenario.is_running = start == "running";
     scenario.starts_warm = start == "warm" || scenario.is_running;
     scenario.start_place = top.field("start")->place;

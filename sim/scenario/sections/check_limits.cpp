@@ -77,8 +77,8 @@ std::int64_t largest_setting(const Node& node, std::string_view name) {
   std::int64_t largest = 0;
   for (const Node& item : node.items) largest = std::max(largest, largest_setting(item, name));
   for (const Field& field : node.fields)
-    largest = std::max(largest,
-                       field.key == name ? read_integer(field.value.text).value_or(0) : largest_setting(field.value, name));
+    largest = std::max(
+        largest, field.key == name ? read_integer(field.value.text).value_or(0) : largest_setting(field.value, name));
   return largest;
 }
 
@@ -352,8 +352,7 @@ void check_sizing_settings(const Node& node) {
     check_sizing_settings(field.value);
     for (const auto& [name, limit] : kSizing) {
       if (field.key != name) continue;
-      if (const auto number = read_integer(field.value.text); number)
-        require_within(limit, *number, field.value.place);
+      if (const auto number = read_integer(field.value.text)) require_within(limit, *number, field.value.place);
     }
   }
 }

@@ -88,8 +88,7 @@ ClientKind read_client(Context& context, const SectionReader& section, const std
     context.error(given->place, in_quotes(given->text) + advice);
     return ClientKind::java;
   }
-  std::string word;
-  if (!section.read("client", word) || word != "librdkafka") return ClientKind::java;
+  if (section.get<std::string>("client") != "librdkafka") return ClientKind::java;
   context.librdkafka_clients.insert(name);
   return ClientKind::librdkafka;
 }

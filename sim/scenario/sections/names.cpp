@@ -28,9 +28,7 @@ bool has_valid_characters(std::string_view name, bool topic) {
 }
 
 /// `10`, `10s`, `5MB`: would read as a value.
-bool looks_like_a_value(std::string_view name) {
-  return read_decimal(name) || read_duration(name) || read_size(name);
-}
+bool looks_like_a_value(std::string_view name) { return read_decimal(name) || read_duration(name) || read_size(name); }
 
 /// NAME is `TOPIC-NUMBER` of a topic that exists: it would read as a partition.
 bool looks_like_a_partition(const std::map<std::string, int>& topics, std::string_view name) {

@@ -1,6 +1,4 @@
 
-#include <expected>
-
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
@@ -53,10 +51,9 @@ void read_stalls(Context& context, const SectionReader& section, DiskSpec& disk)
   if (node == nullptr) return;
   const std::string_view text = trimmed(node->text);
   const std::size_t blank = text.find(' ');
-  const auto percent = text.starts_with('p') && blank != std::string_view::npos
-                           ? read_decimal(text.substr(1, blank - 1))
-                           : std::unexpected("no percentile");
-  const auto length = percent ? read_duration(trimmed(text.substr(blank))) : std::unexpected("no duration");
+  const auto percent =
+      read_decimal(text.starts_with('p') && blank != std::string_view::npos ? text.substr(1, blank - 1) : "");
+  const auto length = read_duration(percent ? trimmed(text.substr(blank)) : "");
   const Ratio below = percent ? to_ratio(*percent) : Ratio{};
   if (!percent || !length || below.numerator <= 0 || below.numerator >= 100 * below.denominator) {
     context.error(node->place,
@@ -71,7 +68,7 @@ void read_disk(Context& context, const Node* node, DiskSpec& disk) {
   const SectionReader section(context, *node, "cluster/disk", "cluster.disk");
   section.read("throughput", disk.throughput_bytes);
   section.read("seek", disk.seek);
-  if (std::string access; section.read("access", access)) disk.random_access = access == "random";
+  if (const auto access = section.get<std::string>("access")) disk.random_access = access == "random";
   if (disk.random_access && disk.seek == Duration{})
     context.no_effect(section.field("access")->place,
                       "'access: random' has no effect without a seek time; add 'seek: 8ms' for a hard disk");
@@ -158,16 +155,17 @@ void read_features(Context& context, const Node* node, ClusterSpec& cluster) {
   if (node == nullptr) return;
   const SectionReader section(context, *node, "cluster/features", "cluster.features");
   cluster.metadata_version = read_server_version(context, section, "metadata.version");
-  int level = 1;
   const auto read_level = [&](std::string_view key, std::string_view feature) {
-    if (!section.read(key, level)) return false;
+    const auto level = section.get<int>(key);
     if (level > 0) require_release(context, section.field(key)->place, feature, {4, 0});
-    return true;
+    return level;
   };
-  if (read_level("eligible.leader.replicas.version", "eligible leader replicas (KIP-966)")) cluster.elr = level == 1;
-  if (!read_level("transaction.version", "transaction.version above 0 (KIP-890)")) return;
-  cluster.config.transaction_version = level;
-  for (auto& [broker, config] : cluster.broker_configs) config.transaction_version = level;
+  if (const auto level = read_level("eligible.leader.replicas.version", "eligible leader replicas (KIP-966)"))
+    cluster.elr = *level == 1;
+  const auto level = read_level("transaction.version", "transaction.version above 0 (KIP-890)");
+  if (!level) return;
+  cluster.config.transaction_version = *level;
+  for (auto& [broker, config] : cluster.broker_configs) config.transaction_version = *level;
 }
 
 }  // namespace

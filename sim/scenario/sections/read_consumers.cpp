@@ -36,16 +36,15 @@ CommitMode commit_mode(const std::string& word) {
 
 /// `commit` and enable.auto.commit say the same thing: either may say it, not both differently.
 void settle_commit(Context& context, const SectionReader& section, const UserSettings& user, MemberSpec& member) {
-  std::string word;
-  const bool said = section.read("commit", word);
-  if (said) member.commit = commit_mode(word);
+  const auto word = section.get<std::string>("commit");
+  if (word) member.commit = commit_mode(*word);
   if (user.has("enable.auto.commit")) {
     const bool automatic = member.config.enable_auto_commit;
-    if (said && automatic != (member.commit == CommitMode::automatic))
+    if (word && automatic != (member.commit == CommitMode::automatic))
       context.error(user.place("enable.auto.commit", section.place()),
-                    "'commit: " + word + "' contradicts enable.auto.commit");
-    if (!said && automatic) member.commit = CommitMode::automatic;
-    if (!said && !automatic && member.commit == CommitMode::automatic) member.commit = CommitMode::none;
+                    "'commit: " + *word + "' contradicts enable.auto.commit");
+    if (!word && automatic) member.commit = CommitMode::automatic;
+    if (!word && !automatic && member.commit == CommitMode::automatic) member.commit = CommitMode::none;
   }
   member.config.enable_auto_commit = member.commit == CommitMode::automatic;
 }
@@ -53,9 +52,9 @@ void settle_commit(Context& context, const SectionReader& section, const UserSet
 /// How librdkafka's application takes records and stores their offsets.
 void read_librdkafka_loop(const SectionReader& section, MemberSpec& member) {
   ConsumerConfig& config = member.config;
-  std::int64_t records = 0;
-  if (section.option("consume") != nullptr && section.read("consume", records)) {
-    config.max_poll_records = static_cast<std::int32_t>(records);
+  const auto records = section.option("consume") == nullptr ? std::nullopt : section.get<std::int64_t>("consume");
+  if (records) {
+    config.max_poll_records = static_cast<std::int32_t>(*records);
     if (member.share)
       section.error("consume", "a share consumer has no consume(); set max.poll.records");
     else if (!config.client.is_librdkafka())
@@ -66,8 +65,7 @@ void read_librdkafka_loop(const SectionReader& section, MemberSpec& member) {
 }
 
 void read_commit_error(const SectionReader& section, CommitErrorSpec& spec) {
-  std::string word;
-  section.read("on.commit.error", word);
+  const auto word = section.get<std::string>("on.commit.error");
   if (word == "close") spec.then = CommitErrorSpec::Then::close;
   if (word == "crash") spec = {CommitErrorSpec::Then::crash, 5s};
   section.read("on.commit.error.restart", spec.restart);
@@ -97,8 +95,7 @@ void check_commit_error(Context& context, const SectionReader& section, const Gr
 }
 
 void read_heartbeats(const SectionReader& section, GroupSpec& group) {
-  std::string word;
-  if (!section.read("heartbeats", word) || word != "between_records") return;
+  if (section.get<std::string>("heartbeats") != "between_records") return;
   ConsumerConfig& config = group.prototype.config;
   const auto reject = [&](const std::string& what, std::string_view fix) {
     section.error("heartbeats", not_modelled("'heartbeats: between_records' " + what) + "; " + std::string{fix});
@@ -126,8 +123,8 @@ void read_process(Context&, const SectionReader& section, MemberSpec& member) {
 
 /// Topics to subscribe to, of a group, a member or a `join`.
 void read_topics_of(Context& context, const SectionReader& section, std::vector<std::string>& topics) {
-  std::vector<const Node*> items;
-  if (!section.wrote("topics") || !section.read("topics", items)) return;
+  const auto items = section.items("topics");
+  if (items.empty()) return;
   topics.clear();
   for (const Node* item : items) {
     const bool known = context.topics.contains(item->text);
@@ -186,13 +183,9 @@ void read_listener(const SectionReader& section, std::string_view key, ListenerS
 }
 
 void read_subscription(Context& context, const SectionReader& section, GroupSpec& group) {
-  std::vector<const Node*> items;
-  if (section.read("assign", items))
-    for (const Node* item : items) {
-      AssignedPartition partition;
-      if (read_partition(context, item->text, item->place, partition.topic, partition.partition, false))
-        group.assign.push_back(partition);
-    }
+  for (const Node* item : section.items("assign"))
+    if (const auto partition = read_partition(context, item->text, item->place, false))
+      group.assign.push_back(*partition);
   if ((section.has("topics") || section.has("pattern")) && section.has("assign"))
     section.error("assign", "a consumer cannot both subscribe to topics and 'assign' partitions manually");
   if (!section.wrote("topics") && !section.wrote("assign") && !section.wrote("pattern"))
@@ -329,8 +322,7 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     read_subscription(context, section, group);
     section.read("share", group.prototype.share);
     if (group.prototype.share) context.share_groups.insert(group.name);
-    std::string on_error;
-    group.prototype.polls_after_errors = section.read("on.error", on_error) && on_error == "retry";
+    group.prototype.polls_after_errors = section.get<std::string>("on.error") == "retry";
     read_commit_error(section, group.prototype.on_commit_error);
     group.prototype.principal = read_principal(section, field.key);
     read_heartbeats(section, group);

@@ -15,19 +15,18 @@ namespace kafkasim::sim {
 namespace {
 
 /// Reads a retry or dead letter topic. The topic must exist and must not be an input topic of the group.
-bool read_sink_topic(Context& context, const Node& node, const MemberSpec& member, std::string& topic) {
+std::optional<std::string> read_sink_topic(Context& context, const Node& node, const MemberSpec& member) {
   if (!context.topics.contains(node.text)) {
     context.error(node.place, "there is no topic " + in_quotes(node.text) + hint(node.text, keys_of(context.topics)) +
                                   "; add it under 'topics', such as " + node.text + ": {}");
-    return false;
+    return std::nullopt;
   }
   if (std::find(member.topics.begin(), member.topics.end(), node.text) != member.topics.end()) {
     context.error(node.place, "the group consumes " + in_quotes(node.text) +
                                   ", so failed records would loop; send them to a separate topic");
-    return false;
+    return std::nullopt;
   }
-  topic = node.text;
-  return true;
+  return node.text;
 }
 
 /// Reads `then`, which is one word or `dead_letter(TOPIC)`.
@@ -63,21 +62,21 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
   if (!names_topic) return;
   Node topic = *node;
   topic.text = trimmed(text.substr(bracket + 1, text.size() - bracket - 2));
-  read_sink_topic(context, topic, member, failure.dead_letter);
+  if (const auto name = read_sink_topic(context, topic, member)) failure.dead_letter = *name;
 }
 
 /// Reads a map of offsets, such as `{ orders-0: 37 }` or `{ orders-0: [37, 40] }`.
 void read_selected_offsets(Context& context, const Node* partitions, RecordSelection& selection) {
   if (partitions == nullptr) return;
   for (const Field& field : partitions->fields) {
-    RecordPosition place;
-    if (!read_partition(context, field.key, field.place, place.topic, place.partition, false)) continue;
+    const auto partition = read_partition(context, field.key, field.place, false);
+    if (!partition) continue;
     std::vector<const Node*> offsets{&field.value};
     if (field.value.is_list()) offsets = sound_items(context, field.value);
     for (const Node* offset : offsets) {
       const auto value = read_integer(offset->is_text() ? offset->text : "");
       if (value && *value >= 0)
-        selection.places.push_back({place.topic, place.partition, *value});
+        selection.places.push_back({partition->topic, partition->partition, *value});
       else
         context.error(offset->place, "an offset must be a whole number, such as { " + field.key + ": 37 }");
     }
@@ -87,14 +86,11 @@ void read_selected_offsets(Context& context, const Node* partitions, RecordSelec
 /// Reads `keys`, `offsets`, `during` and `times`, each with `prefix` before its name.
 void read_selection(Context& context, const SectionReader& section, const std::string& prefix,
                     RecordSelection& selection) {
-  std::vector<const Node*> keys;
-  if (section.read(prefix + "keys", keys))
-    for (const Node* key : keys) selection.keys.push_back(key->text);
+  for (const Node* key : section.items(prefix + "keys")) selection.keys.push_back(key->text);
   read_selected_offsets(context, section.map(prefix + "offsets"), selection);
-  DurationRange during;
-  if (section.read(prefix + "during", during)) {
-    selection.during = during;
-    if (during.low == during.high)
+  if (const auto during = section.get<DurationRange>(prefix + "during")) {
+    selection.during = *during;
+    if (during->low == during->high)
       section.error(prefix + "during", "'" + prefix + "during' must be a time interval, such as 10s..40s");
   }
   section.read(prefix + "times", selection.times);
@@ -114,7 +110,9 @@ void read_retry_topics(Context& context, const Node& list, const MemberSpec& mem
       continue;
     }
     section.read("delay", retry.delay);
-    if (!read_sink_topic(context, *topic, member, retry.topic)) continue;
+    const auto name = read_sink_topic(context, *topic, member);
+    if (!name) continue;
+    retry.topic = *name;
     const bool duplicate = std::any_of(failure.retry_topics.begin(), failure.retry_topics.end(),
                                        [&](const RetryTopic& other) { return other.topic == retry.topic; });
     if (duplicate)
@@ -181,7 +179,8 @@ void read_failure(Context& context, const SectionReader& consumer, MemberSpec& m
   section.read("keep.polling", failure.keeps_polling);
   section.read("restart", failure.restart);
   if (const Field* list = section.field("retry_topics")) read_retry_topics(context, list->value, member, failure);
-  if (const Node* topic = section.text("dead_letter")) read_sink_topic(context, *topic, member, failure.dead_letter);
+  if (const Node* topic = section.text("dead_letter"))
+    if (const auto name = read_sink_topic(context, *topic, member)) failure.dead_letter = *name;
   if (member.share && acknowledges_explicitly(member.config)) failure.then = OnRecordFailure::release;
   if (!failure.retry_topics.empty()) failure.then = OnRecordFailure::retry_topics;
   read_then(context, section, member, failure);
@@ -218,8 +217,7 @@ void read_workers(Context& context, const SectionReader& consumer, MemberSpec& m
     if (!section.wrote("threads"))
       section.error("threads", section.shown() + " needs 'threads': the number of worker threads");
     section.read("threads", member.workers.threads);
-    std::string order;
-    if (section.read("order", order))
+    if (const auto order = section.get<std::string>("order"))
       member.workers.order = order == "none"        ? WorkerSpec::Order::none
                              : order == "partition" ? WorkerSpec::Order::partition
                                                     : WorkerSpec::Order::key;
@@ -282,8 +280,7 @@ void read_record_work(Context& context, const SectionReader& consumer, GroupSpec
   read_slow_records(context, consumer, true, member.slow);
   read_acknowledge(context, consumer, member);
   read_workers(context, consumer, member);
-  std::string method;
-  if (consumer.read("deduplicate", method))
+  if (const auto method = consumer.get<std::string>("deduplicate"))
     member.deduplicate = method == "id"       ? Deduplicate::id
                          : method == "offset" ? Deduplicate::offset
                                               : Deduplicate::none;

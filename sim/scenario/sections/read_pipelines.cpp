@@ -56,8 +56,7 @@ void copy_keys(const SectionReader& section, std::initializer_list<std::string_v
 }
 
 void read_delivery(Context& context, const SectionReader& section, PipelineSpec& pipeline) {
-  std::string word;
-  section.read("delivery", word);
+  const auto word = section.get<std::string>("delivery");
   if (word == "at_most_once") pipeline.mode = DeliveryMode::at_most_once;
   if (word == "transactional" || word == "exactly_once_v2") pipeline.mode = DeliveryMode::transactional;
   if (pipeline.transactional()) pipeline.span = kCommitInterval;
@@ -71,14 +70,13 @@ void read_delivery(Context& context, const SectionReader& section, PipelineSpec&
     pipeline.records = transaction.records;
     pipeline.span = transaction.span;
   }
-  std::string after;
-  pipeline.seeks_back = !section.read("on.abort", after) || after == "seek";
+  pipeline.seeks_back = section.get<std::string>("on.abort").value_or("seek") == "seek";
 }
 
 void read_input_and_output(Context& context, const SectionReader& section, PipelineSpec& pipeline,
                            std::vector<std::string>& from) {
-  std::vector<const Node*> names;
-  if (!section.read("from", names) && !section.wrote("from"))
+  const auto names = section.items("from");
+  if (names.empty() && !section.wrote("from"))
     section.error("from", section.shown() + " needs 'from': the input topics");
   for (const Node* name : names) {
     if (use_topic(context, *name) && std::find(from.begin(), from.end(), name->text) != from.end())
@@ -239,13 +237,11 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
     read_input_and_output(context, section, pipeline, from);
     read_delivery(context, section, pipeline);
     read_state_store(context, section, from, pipeline, scenario);
-    int instances = 0;
-    section.read("instances", instances);
+    const int instances = section.get<int>("instances").value_or(0);
     MemberSpec member = read_instance(context, section, pipeline, from);
     const std::vector<std::string> racks = read_client_racks(context, section);
     member.rack = only_rack(racks);
-    std::string method;
-    if (section.read("deduplicate", method))
+    if (const auto method = section.get<std::string>("deduplicate"))
       member.deduplicate = method == "id"       ? Deduplicate::id
                            : method == "offset" ? Deduplicate::offset
                                                 : Deduplicate::none;
@@ -253,8 +249,7 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
     sender.principal = member.principal = read_principal(section, field.key);
     if (const Field* span = section.field("transaction"); span != nullptr && pipeline.transactional())
       warn_of_long_transactions(context, span->place, pipeline.span, sender.config);
-    std::string name = field.key + "-group";
-    section.read("group", name);
+    const std::string name = section.get<std::string>("group").value_or(field.key + "-group");
     GroupSpec& group = group_of(context, section, name, member, racks, scenario);
     if (group.prototype.config.client.is_librdkafka()) context.librdkafka_clients.insert(group.name);
     add_topics(group, member);

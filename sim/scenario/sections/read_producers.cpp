@@ -16,15 +16,13 @@ namespace kafkasim::sim {
 
 std::vector<int> read_bootstrap(Context& context, const SectionReader& section) {
   std::vector<int> brokers;
-  std::vector<const Node*> items;
-  if (!section.read("bootstrap", items)) return brokers;
-  for (const Node* item : items) {
-    Target target;
-    if (!read_target(context, *item, target)) continue;
-    if (target.kind == TargetKind::all_brokers)
+  for (const Node* item : section.items("bootstrap")) {
+    const auto target = read_target(context, *item);
+    if (!target) continue;
+    if (target->kind == TargetKind::all_brokers)
       for (int id = context.first_broker; id <= context.last_broker(); ++id) brokers.push_back(id);
-    else if (target.kind == TargetKind::broker)
-      brokers.push_back(target.number);
+    else if (target->kind == TargetKind::broker)
+      brokers.push_back(target->number);
     else
       context.error(item->place, "'bootstrap' must name brokers, such as [broker 2]");
   }
@@ -173,7 +171,7 @@ void read_topics_of(Context& context, const SectionReader& section, ProducerSpec
   if (key == "topic") {
     const Node* one = section.text("topic");
     if (one != nullptr) names.push_back(one);
-  } else if (!section.read("topics", names) && !section.wrote("topics") && !section.wrote("topic")) {
+  } else if (names = section.items("topics"); names.empty() && !section.wrote("topics") && !section.wrote("topic")) {
     section.error("topic", section.shown() + " needs 'topic': the topic to send to");
   }
   for (const Node* name : names) {
@@ -188,11 +186,11 @@ void read_topics_of(Context& context, const SectionReader& section, ProducerSpec
 
 void read_library(Context& context, const SectionReader& section, ProducerSpec& producer) {
   producer.config = producer_defaults(read_client(context, section, producer.name), context.rules);
-  std::string reaction;
-  producer.config.refusals_use_retries = section.read("on.refused", reaction) && reaction == "use_retry";
+  producer.config.refusals_use_retries = section.get<std::string>("on.refused") == "use_retry";
   if (producer.config.refusals_use_retries && producer.config.client.is_librdkafka())
     section.error("on.refused", not_modelled("'on.refused: use_retry' for librdkafka") + "; write 'client: java'");
-  if (!section.read("on.queue.full", reaction)) return;
+  const auto reaction = section.get<std::string>("on.queue.full");
+  if (!reaction) return;
   producer.config.librdkafka.waits_for_space = reaction == "wait";
   if (!producer.config.client.is_librdkafka())  // only a warning, so that variants can change the client
     context.no_effect(section.field("on.queue.full")->place,
@@ -214,8 +212,7 @@ void check_partition(Context& context, const SectionReader& section, const Produ
 void read_producer(Context& context, const SectionReader& section, ProducerSpec& producer) {
   read_topics_of(context, section, producer);
   section.read("rate", producer.rate);
-  std::string failure;
-  if (section.read("on.failure", failure))
+  if (const auto failure = section.get<std::string>("on.failure"))
     producer.on_failure = failure == "resend" ? OnSendFailure::resend
                           : failure == "stop" ? OnSendFailure::stop
                                               : OnSendFailure::ignore;
@@ -273,8 +270,7 @@ void read_producers(Context& context, const Node* node, std::vector<ProducerSpec
     ProducerSpec producer;
     producer.name = field.key;
     producer.place = field.place;
-    int instances = 0;
-    section.read("instances", instances);
+    const int instances = section.get<int>("instances").value_or(0);
     producer.principal = read_principal(section, field.key);
     read_producer(context, section, producer);
     const std::vector<std::string> racks = read_client_racks(context, section);

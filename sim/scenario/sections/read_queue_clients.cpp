@@ -52,9 +52,7 @@ void read_sender(Context& context, const Field& field, std::vector<SenderSpec>& 
   SenderSpec sender;
   sender.name = field.key;
   sender.place = field.place;
-  std::vector<const Node*> names;
-  section.read("queue", names);
-  for (const Node* name : names) {
+  for (const Node* name : section.items("queue")) {
     if (!known_queue(context, *name, "topic")) continue;
     if (std::find(sender.queues.begin(), sender.queues.end(), name->text) != sender.queues.end())
       context.error(name->place, in_quotes(name->text) + " is listed twice");
@@ -81,8 +79,7 @@ void read_failure(Context& context, const Node* node, const std::string& shown, 
   if (node == nullptr) return;
   const SectionReader section(context, *node, "consumers/*/on.failure", shown + ".on.failure");
   reject_other_keys(section, *node, std::array<std::string_view, 2>{"fail.keys", "then"});
-  std::vector<const Node*> keys;
-  section.read("fail.keys", keys);
+  const auto keys = section.items("fail.keys");
   for (const Node* key : keys) group.failing_keys.push_back(key->text);
   if (keys.empty() && !section.wrote("fail.keys"))
     section.error("fail.keys", "with 'queue', 'on.failure' needs 'fail.keys': the keys of the messages that fail");
@@ -142,13 +139,12 @@ void read_receiver(Context& context, const Field& field, std::vector<QueueGroupS
   if (section.has("prefetch") && kind == QueueKind::service)
     context.no_effect(section.field("prefetch")->place,
                       "'prefetch' has no effect: an instance of a service processes one call at a time");
-  std::string word;
-  group.confirms_together = section.read("confirm", word) && word == "together";
+  group.confirms_together = section.get<std::string>("confirm") == "together";
   if (group.confirms_together && kind == QueueKind::service) {
     context.no_effect(section.field("confirm")->place, "'confirm' has no effect: a service responds to each call");
     group.confirms_together = false;
   }
-  group.from_start = !(section.read("from", word) && word == "new");
+  group.from_start = section.get<std::string>("from") != "new";
   section.read("claim", group.claim);
   for (const std::string_view key : {"from", "claim"})
     if (section.has(key) && kind != QueueKind::redis)

@@ -33,8 +33,7 @@ QueueKind queue_kind_of(std::string_view word) {
 }
 
 void read_queue(Context& context, const SectionReader& section, QueueSpec& queue) {
-  std::string kind = "classic";
-  section.read("kind", kind);
+  const std::string kind = section.get<std::string>("kind").value_or("classic");
   queue.kind = queue_kind_of(kind);
   for (const KindKey& rule : kKindKeys)
     if (section.has(rule.key) && rule.kinds.find(kind) == std::string_view::npos)
@@ -52,8 +51,8 @@ void read_queue(Context& context, const SectionReader& section, QueueSpec& queue
   section.read("max.receive.count", queue.sqs.max_receive_count);
   section.read("retention", queue.sqs.retention);
   section.read("last.save", queue.last_save);
-  std::string saves;
-  const bool always = section.read("saves", saves) && saves == "always";
+  const auto saves = section.get<std::string>("saves");
+  const bool always = saves == "always";
   if (always && section.has("last.save"))
     context.no_effect(section.field("last.save")->place, "'last.save' has no effect with saves: always");
   if (section.has("saves"))

@@ -43,8 +43,8 @@ std::vector<std::string> rack_names(Context& context, const std::vector<const No
 void read_broker_racks(Context& context, const SectionReader& section, std::map<int, std::string>& racks) {
   const Field* field = section.field("racks");
   if (field != nullptr && field->value.is_map()) return read_rack_map(context, field->value, racks);
-  std::vector<const Node*> items;
-  if (!section.read("racks", items)) return;
+  const auto items = section.items("racks");
+  if (items.empty()) return;
   const std::vector<std::string> names = rack_names(context, items);
   for (int id = context.first_broker; id <= context.last_broker(); ++id)
     racks[id] = rack_in_turn(names, id - context.first_broker + 1);
@@ -53,8 +53,8 @@ void read_broker_racks(Context& context, const SectionReader& section, std::map<
 
 // A rack may have only a controller, as the third site of a cluster in two data centres has.
 void read_controller_racks(Context& context, const SectionReader& section, ClusterSpec& cluster) {
-  std::vector<const Node*> items;
-  if (!section.read("controllers.rack", items)) return;
+  const auto items = section.items("controllers.rack");
+  if (items.empty()) return;
   const Place& place = section.field("controllers.rack")->place;
   if (cluster.dedicated_controllers() == 0)  // only a warning, so that variants can change the mode
     return context.no_effect(place, "'controllers.rack' has no effect, because each controller is also a broker");
@@ -84,8 +84,7 @@ void read_cluster_racks(Context& context, const SectionReader& section, ClusterS
 }
 
 std::vector<std::string> read_client_racks(Context& context, const SectionReader& section) {
-  std::vector<const Node*> items;
-  section.read("rack", items);
+  const auto items = section.items("rack");
   for (const Node* item : items) warn_of_unknown_rack(context, *item);
   return rack_names(context, items);
 }

@@ -30,7 +30,7 @@ void read_recovery(Context& context, const SectionReader& top, Scenario& scenari
   }
   const SectionReader clients(context, named, std::move(allowed), "recovery.limits");
   for (const Field& field : named.fields)
-    if (Duration limit{}; clients.read(field.key, limit)) spec.limits[field.key] = limit;
+    if (const auto limit = clients.get<Duration>(field.key)) spec.limits[field.key] = *limit;
 }
 
 void check_recovery(Context& context, const SectionReader& top, const Scenario& scenario) {

@@ -154,8 +154,8 @@ void read_acknowledge(Context& context, const SectionReader& group, MemberSpec& 
   const bool releases = section.wrote("release.keys");
   if (releases == section.wrote("reject.keys"))
     return group.error("acknowledge", "'acknowledge' needs exactly one of 'release.keys' and 'reject.keys'");
-  std::vector<const Node*> keys;
-  if (!section.read(releases ? "release.keys" : "reject.keys", keys) || keys.empty()) return;
+  const auto keys = section.items(releases ? "release.keys" : "reject.keys");
+  if (keys.empty()) return;
   member.failure.given = true;
   member.failure.then = releases ? OnRecordFailure::release : OnRecordFailure::reject;
   for (const Node* key : keys) member.failure.records.keys.push_back(key->text);

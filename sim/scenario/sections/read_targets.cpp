@@ -23,26 +23,29 @@ std::string_view role_prefix(const TargetForm& row) {
   return role ? row.form.substr(0, placeholder) : "";
 }
 
-bool read_partition_of(Context& context, const std::string& text, const Place& place, Target& target) {
-  if (context.applications.contains(text) && !context.topics.contains(text)) {
-    target.name = text;
-    target.partition = Target::kOfApplication;
-    return true;
-  }
-  const std::size_t dash = text.rfind('-');
-  if (context.told && !context.topics.contains(text) && dash != std::string::npos)
-    if (const auto number = read_integer(text.substr(dash + 1)); number && *number < 1'000'000) {
-      target.name = text.substr(0, dash);
-      target.partition = static_cast<int>(*number);
-      return true;
-    }
-  return read_partition(context, text, place, target.name, target.partition, true);
+Target numbered_target(TargetKind kind, int number) { return {kind, number, {}, -1, {}}; }
+
+Target named_target(TargetKind kind, std::string name, int partition = -1) {
+  return {kind, 0, std::move(name), partition, {}};
 }
 
-bool read_broker(Context& context, const std::string& number, const Place& place, Target& target) {
-  target.kind = TargetKind::broker;
-  target.number = read_broker_id(context, number, place);
-  return target.number >= 0;
+std::optional<Target> read_partition_of(Context& context, TargetKind kind, const std::string& text,
+                                        const Place& place) {
+  if (context.applications.contains(text) && !context.topics.contains(text))
+    return named_target(kind, text, Target::kOfApplication);
+  const std::size_t dash = text.rfind('-');
+  if (context.told && !context.topics.contains(text) && dash != std::string::npos)
+    if (const auto number = read_integer(text.substr(dash + 1)); number && *number < 1'000'000)
+      return named_target(kind, text.substr(0, dash), static_cast<int>(*number));
+  const auto found = read_partition(context, text, place, true);
+  if (!found) return std::nullopt;
+  return named_target(kind, found->topic, found->partition);
+}
+
+std::optional<Target> read_broker(Context& context, const std::string& number, const Place& place) {
+  const int id = read_broker_id(context, number, place);
+  if (id < 0) return std::nullopt;
+  return numbered_target(TargetKind::broker, id);
 }
 
 bool has_kraft_controllers(Context& context, const Place& place) {
@@ -51,20 +54,17 @@ bool has_kraft_controllers(Context& context, const Place& place) {
   return context.controllers > 0;
 }
 
-bool read_controller(Context& context, const std::string& number, const Place& place, Target& target) {
-  if (!has_kraft_controllers(context, place)) return false;
+std::optional<Target> read_controller(Context& context, const std::string& number, const Place& place) {
+  if (!has_kraft_controllers(context, place)) return std::nullopt;
   const auto id = read_integer(number);
   const int first = context.first_controller;
   const int last = first + context.controllers - 1;
-  target.kind = context.dedicated_controllers ? TargetKind::controller : TargetKind::broker;
-  if (id && *id >= first && *id <= last) {
-    target.number = static_cast<int>(*id);
-    return true;
-  }
+  const TargetKind kind = context.dedicated_controllers ? TargetKind::controller : TargetKind::broker;
+  if (id && *id >= first && *id <= last) return numbered_target(kind, static_cast<int>(*id));
   const std::string known =
       first == last ? "the only one is " : "the controllers are " + std::to_string(first) + " to ";
   context.error(place, "there is no controller " + in_quotes(number) + "; " + known + std::to_string(last));
-  return false;
+  return std::nullopt;
 }
 
 /// `billing/2`, `checkout/1`.
@@ -97,25 +97,24 @@ bool read_numbered_client(Context& context, const std::string& text, std::size_t
   return false;
 }
 
-bool read_coordinator(Context& context, const std::string& name, const Place& place, Target& target) {
+std::optional<Target> read_coordinator(Context& context, const std::string& name, const Place& place) {
   if (const GroupSpec* group = context.group_of_application(name); group != nullptr && group->name != name)
-    return read_coordinator(context, group->name, place, target);
-  target.kind = TargetKind::coordinator_of;
-  target.name = name;
+    return read_coordinator(context, group->name, place);
+  Target target = named_target(TargetKind::coordinator_of, name);
   if (context.applications.contains(name) && !context.outside_groups.contains(name))
     target.partition = Target::kOfApplication;
   if (context.outside_groups.contains(name) || context.applications.contains(name) ||
       (context.told && !context.producers.contains(name)))
-    return true;
+    return target;
   const std::size_t slash = name.find('/');
-  if (slash != std::string::npos && !read_numbered_client(context, name, slash, place)) return false;
+  if (slash != std::string::npos && !read_numbered_client(context, name, slash, place)) return std::nullopt;
   const std::string of = name.substr(0, slash);
-  if (context.groups.contains(name) || context.transactional.contains(of)) return true;
+  if (context.groups.contains(name) || context.transactional.contains(of)) return target;
   if (context.producers.contains(of))
     context.error(place, in_quotes(name) + " has no coordinator: it has no transactional.id in its 'config'");
   else
     context.error(place, "unknown group " + in_quotes(name) + hint(name, keys_of(context.groups)));
-  return false;
+  return std::nullopt;
 }
 
 /// "broker 1" of "Broker-1" and "brokers 1"; empty: it is no machine.
@@ -134,7 +133,7 @@ std::string machine_meant(std::string_view text) {
   return known && !number.empty() && number.size() < 4 ? "broker " + number : "";
 }
 
-bool unknown_target(Context& context, const std::string& text, const Place& place) {
+void report_unknown_target(Context& context, const std::string& text, const Place& place) {
   std::vector<std::string> known = keys_of(context.ids);
   for (const std::string& name : keys_of(context.producers)) known.push_back(name);
   for (const std::string& name : keys_of(context.groups)) known.push_back(name);
@@ -161,146 +160,134 @@ bool unknown_target(Context& context, const std::string& text, const Place& plac
   else
     why = "; examples of targets are broker N, controller, leader of TOPIC-N, a client name and an entry id";
   context.error(place, "unknown target " + in_quotes(text) + why);
-  return false;
 }
 
 /// A client that is named after an application with the key `group`. The target gets the name that the group gives it.
-bool read_application(Context& context, const GroupSpec& group, const std::string& text, const Place& place,
-                      Target& target) {
-  target.kind = TargetKind::client;
-  target.name = group.own_name_of(text);
-  const std::size_t slash = target.name.find('/');
-  if (target.name.empty())
+std::optional<Target> read_application(Context& context, const GroupSpec& group, const std::string& text,
+                                       const Place& place) {
+  const std::string name = group.own_name_of(text);
+  if (name.empty()) {
     context.error(place, in_quotes(text) +
                              " is not a single member; write the application's name and the number of "
                              "one of its members, such as " +
                              text.substr(0, text.find('/')) + "/1");
-  return !target.name.empty() &&
-         (slash == std::string::npos || read_numbered_client(context, target.name, slash, place));
+    return std::nullopt;
+  }
+  const std::size_t slash = name.find('/');
+  if (slash != std::string::npos && !read_numbered_client(context, name, slash, place)) return std::nullopt;
+  return named_target(TargetKind::client, name);
 }
 
 /// One word: a fixed role, a client or an entry's id.
-bool read_word(Context& context, const std::string& text, const Place& place, Target& target) {
+std::optional<Target> read_word(Context& context, const std::string& text, const Place& place) {
   if (const GroupSpec* group = context.group_of_application(text.substr(0, text.find('/'))))
-    return read_application(context, *group, text, place, target);
-  target.name = text;
+    return read_application(context, *group, text, place);
   if (const std::size_t slash = text.find('/'); slash != std::string::npos) {
-    target.kind = TargetKind::client;
-    return read_numbered_client(context, text, slash, place);
+    if (!read_numbered_client(context, text, slash, place)) return std::nullopt;
+    return named_target(TargetKind::client, text);
   }
-  if (text == "registry" && context.schema_versions > 0) {
-    target.kind = TargetKind::registry;
-    return true;
-  }
+  if (text == "registry" && context.schema_versions > 0) return named_target(TargetKind::registry, text);
   if (context.producers.contains(text) || context.groups.contains(text) || context.beside_kafka(text) ||
-      context.applications.contains(text)) {
-    target.kind = TargetKind::client;
-    return true;
+      context.applications.contains(text) || (context.has_mirror && text == kMirrorName))
+    return named_target(TargetKind::client, text);
+  if (context.ids.contains(text)) return named_target(TargetKind::entry, text);
+  report_unknown_target(context, text, place);
+  return std::nullopt;
+}
+
+/// The target that `words` name, without its text. `joined` has the words with one space between them.
+std::optional<Target> read_target_words(Context& context, const std::vector<std::string>& words,
+                                        const std::string& joined, const Place& place) {
+  if (!words.empty() && words.size() <= 2 && words[0] == "zookeeper")
+    return read_zookeeper_server(context, words.size() == 2 ? words[1] : "", place).transform([](int server) {
+      return numbered_target(TargetKind::zookeeper, server);
+    });
+  for (const TargetForm& row : target_forms()) {
+    if (is_fixed(row) && joined == row.form && row.kind != TargetKind::registry) {  // a client may have that name
+      if (row.kind == TargetKind::all_controllers && !has_kraft_controllers(context, place)) return std::nullopt;
+      return named_target(row.kind, "");
+    }
+    if (const std::string_view prefix = role_prefix(row); !prefix.empty() && joined.starts_with(prefix))
+      return read_partition_of(context, row.kind, joined.substr(prefix.size()), place);
   }
-  if (context.has_mirror && text == kMirrorName) {
-    target.kind = TargetKind::client;
-    return true;
+  if (words.size() == 4 && words[0] == "follower" && words[2] == "of") {
+    const auto number = read_integer(words[1]);
+    if (number && *number >= 1 && *number < context.brokers) {
+      auto target = read_partition_of(context, TargetKind::follower_of, words[3], place);
+      if (target) target->number = static_cast<int>(*number);
+      return target;
+    }
+    context.error(place, "there is no follower " + in_quotes(words[1]) + "; followers are numbered from 1");
+    return std::nullopt;
   }
-  if (context.ids.contains(text)) {
-    target.kind = TargetKind::entry;
-    return true;
+  if (words.size() == 3 && words[0] == "coordinator" && words[1] == "of")
+    return read_coordinator(context, words[2], place);
+  if (words.size() == 2 && words[0] == "broker") return read_broker(context, words[1], place);
+  if (words.size() == 2 && words[0] == "controller") return read_controller(context, words[1], place);
+  if (words.size() == 2 && words[0] == "rack") {
+    if (context.racks.contains(words[1])) return named_target(TargetKind::rack, words[1]);
+    const std::vector<std::string> known(context.racks.begin(), context.racks.end());
+    context.error(place, "unknown rack " + in_quotes(words[1]) +
+                             (known.empty() ? "; the cluster has no racks (cluster.racks)" : hint(words[1], known)));
+    return std::nullopt;
   }
-  return unknown_target(context, text, place);
+  if (words.size() == 1) return read_word(context, words[0], place);
+  report_unknown_target(context, joined, place);
+  return std::nullopt;
 }
 
 }  // namespace
 
-bool read_partition(Context& context, std::string_view text, const Place& place, std::string& topic, int& partition,
-                    bool whole_topic_too) {
+std::optional<AssignedPartition> read_partition(Context& context, std::string_view text, const Place& place,
+                                                bool whole_topic_too) {
   const std::string whole{text};
-  if (whole_topic_too && context.topics.contains(whole)) {
-    topic = whole;
-    partition = -1;
-    return true;
-  }
+  if (whole_topic_too && context.topics.contains(whole)) return AssignedPartition{whole, -1};
   const std::size_t dash = text.rfind('-');
   const std::string name{text.substr(0, dash)};
-  const auto number =
-      read_integer(dash == std::string_view::npos ? "" : text.substr(dash + 1));
+  const auto number = read_integer(dash == std::string_view::npos ? "" : text.substr(dash + 1));
   const auto found = context.topics.find(name);
   if (!number || found == context.topics.end()) {
     std::vector<std::string> known;
     for (const auto& [known_topic, partitions] : context.topics)
       for (int i = 0; i < std::min(partitions, 3); ++i) known.push_back(known_topic + "-" + std::to_string(i));
     context.error(place, "unknown partition " + in_quotes(text) + hint(text, known));
-    return false;
+    return std::nullopt;
   }
   if (*number >= found->second) {
-    context.error(place, in_quotes(name) + " has no partition " + std::to_string(*number) +
-                             "; the last partition is " + std::to_string(found->second - 1));
-    return false;
+    context.error(place, in_quotes(name) + " has no partition " + std::to_string(*number) + "; the last partition is " +
+                             std::to_string(found->second - 1));
+    return std::nullopt;
   }
-  topic = name;
-  partition = static_cast<int>(*number);
-  return true;
+  return AssignedPartition{name, static_cast<int>(*number)};
 }
 
-bool read_target(Context& context, const Node& node, Target& target) {
+std::optional<Target> read_target(Context& context, const Node& node) {
   if (!node.is_text()) {
     context.error(node.place, "a target must be a single value, not " + std::string(kind_name(node)));
-    return false;
+    return std::nullopt;
   }
   const std::vector<std::string> words = list_items(node.text, " \t\n");
   std::string joined;
   for (const std::string& word : words) joined += (joined.empty() ? "" : " ") + word;
-  target.text = joined;
-  if (!words.empty() && words.size() <= 2 && words[0] == "zookeeper")
-    return read_zookeeper_target(context, words.size() == 2 ? words[1] : "", node.place, target);
-  for (const TargetForm& row : target_forms()) {
-    if (is_fixed(row) && joined == row.form && row.kind != TargetKind::registry) {  // a client may have that name
-      target.kind = row.kind;
-      return row.kind != TargetKind::all_controllers || has_kraft_controllers(context, node.place);
-    }
-    if (const std::string_view prefix = role_prefix(row); !prefix.empty() && joined.starts_with(prefix)) {
-      target.kind = row.kind;
-      return read_partition_of(context, joined.substr(prefix.size()), node.place, target);
-    }
-  }
-  if (words.size() == 4 && words[0] == "follower" && words[2] == "of") {
-    const auto number = read_integer(words[1]);
-    target.kind = TargetKind::follower_of;
-    if (number && *number >= 1 && *number < context.brokers) {
-      target.number = static_cast<int>(*number);
-      return read_partition_of(context, words[3], node.place, target);
-    }
-    context.error(node.place, "there is no follower " + in_quotes(words[1]) + "; followers are numbered from 1");
-    return false;
-  }
-  if (words.size() == 3 && words[0] == "coordinator" && words[1] == "of")
-    return read_coordinator(context, words[2], node.place, target);
-  if (words.size() == 2 && words[0] == "broker") return read_broker(context, words[1], node.place, target);
-  if (words.size() == 2 && words[0] == "controller") return read_controller(context, words[1], node.place, target);
-  if (words.size() == 2 && words[0] == "rack") {
-    target.kind = TargetKind::rack;
-    target.name = words[1];
-    if (context.racks.contains(words[1])) return true;
-    const std::vector<std::string> known(context.racks.begin(), context.racks.end());
-    context.error(node.place,
-                  "unknown rack " + in_quotes(words[1]) +
-                      (known.empty() ? "; the cluster has no racks (cluster.racks)" : hint(words[1], known)));
-    return false;
-  }
-  if (words.size() == 1) return read_word(context, words[0], node.place, target);
-  return unknown_target(context, joined, node.place);
+  auto target = read_target_words(context, words, joined, node.place);
+  if (target) target->text = joined;
+  return target;
 }
 
 std::vector<Target> read_target_list(Context& context, const Node& node) {
   std::vector<Target> targets;
   const auto one = [&](const Node& item) {
-    Target target;
     // An application that shares its group stands for its own members.
     if (const GroupSpec* group = context.group_of_application(item.text); group && group->applications.size() > 1) {
       for (int number = 1; !group->own_name_of(item.text + "/" + std::to_string(number)).empty(); ++number) {
-        target.text = item.text + "/" + std::to_string(number);
-        if (read_word(context, target.text, item.place, target)) targets.push_back(target);
+        const std::string text = item.text + "/" + std::to_string(number);
+        if (auto member = read_word(context, text, item.place)) {
+          member->text = text;
+          targets.push_back(std::move(*member));
+        }
       }
-    } else if (read_target(context, item, target)) {
-      targets.push_back(std::move(target));
+    } else if (auto target = read_target(context, item)) {
+      targets.push_back(std::move(*target));
     }
   };
   if (!node.is_list()) {

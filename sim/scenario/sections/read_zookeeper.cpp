@@ -29,7 +29,8 @@ void read_zookeeper(Context& context, const SectionReader& section, ClusterSpec&
   if (section.wrote("zookeeper") && context.release >= kFirstReleaseWithoutZooKeeper)
     return section.error("zookeeper",
                          release + " has no ZooKeeper mode; write 'kafka: \"3.9\"' or older, or remove 'zookeeper'");
-  if (const Field* field = section.field("zookeeper"); field != nullptr && read_boolean(field->value.text).value_or(false)) {
+  if (const Field* field = section.field("zookeeper");
+      field != nullptr && read_boolean(field->value.text).value_or(false)) {
     section.error("zookeeper", "'zookeeper' is the number of ZooKeeper servers; write 'zookeeper: 3'");
     cluster.zookeeper = kDefaultZooKeeperServers;
   } else {
@@ -55,22 +56,18 @@ void warn_of_mode_settings(Context& context, const UserSettings& user) {
   }
 }
 
-bool read_zookeeper_target(Context& context, const std::string& number, const Place& place, Target& target) {
-  target.kind = TargetKind::zookeeper;
+std::optional<int> read_zookeeper_server(Context& context, const std::string& number, const Place& place) {
   if (context.zookeeper_servers == 0) {
     context.error(place,
                   "the cluster runs in KRaft mode; ZooKeeper needs 'cluster.zookeeper' and 'kafka: \"3.9\"' or older");
-    return false;
+    return std::nullopt;
   }
-  if (number.empty()) return true;
+  if (number.empty()) return 0;
   const auto id = read_integer(number);
-  if (id && *id >= 1 && *id <= context.zookeeper_servers) {
-    target.number = static_cast<int>(*id);
-    return true;
-  }
+  if (id && *id >= 1 && *id <= context.zookeeper_servers) return static_cast<int>(*id);
   context.error(place, "there is no ZooKeeper server " + in_quotes(number) + "; the servers are 1 to " +
                            std::to_string(context.zookeeper_servers));
-  return false;
+  return std::nullopt;
 }
 
 }  // namespace kafkasim::sim

@@ -1,6 +1,7 @@
 // The parts of a scenario that concern ZooKeeper mode.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "sim/scenario/sections/section.hpp"
@@ -14,7 +15,7 @@ void read_zookeeper(Context& context, const SectionReader& section, ClusterSpec&
 /// Warns of the broker settings that only the other mode uses.
 void warn_of_mode_settings(Context& context, const UserSettings& user);
 
-/// Reads the target `zookeeper`, for which `number` is empty, or `zookeeper N`.
-bool read_zookeeper_target(Context& context, const std::string& number, const Place& place, Target& target);
+/// Reads the target `zookeeper`, for which `number` is empty, or `zookeeper N`. Returns 0 or N.
+std::optional<int> read_zookeeper_server(Context& context, const std::string& number, const Place& place);
 
 }  // namespace kafkasim::sim

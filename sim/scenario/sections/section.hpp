@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/scenario/literals/spec_parser.hpp"
@@ -15,7 +16,6 @@
 namespace kafkasim::sim {
 
 /// Reports keys that are unknown, not modelled or damaged by a comma when made; then hands out the values by key.
-/// `read` leaves its target alone and returns false when the key is absent or its value wrong (already reported).
 class SectionReader {
  public:
   /// The keys below `pattern` of the option table are allowed. `shown` names the section in messages ("topics.orders").
@@ -32,26 +32,25 @@ class SectionReader {
   /// The section below a key; nullptr when absent; reports what is not a map.
   const Node* map(std::string_view key) const;
 
-  bool read(std::string_view key, std::string& out) const;
-  bool read(std::string_view key, bool& out) const;
-  bool read(std::string_view key, int& out) const;
-  bool read(std::string_view key, std::int64_t& out) const;  // count, size, bandwidth, throughput by the option's kind
-  bool read(std::string_view key, Duration& out) const;
-  bool read(std::string_view key, DurationRange& out) const;
-  bool read(std::string_view key, DistributionSpec& out) const;
-  bool read(std::string_view key, Ratio& out) const;
-  bool read(std::string_view key, RateSpec& out) const;
-  bool read(std::string_view key, KeySpec& out) const;
-  bool read(std::string_view key, PartitionChoice& out) const;
-  /// One text or a list of them, with places.
-  bool read(std::string_view key, std::vector<const Node*>& out) const;
+  /// The value of a key. It is empty if the key is absent or its value is wrong, which this function reports.
+  /// The types are listed below the class.
   template <class T>
-  bool read(std::string_view key, std::optional<T>& out) const {
-    T value{};
-    if (!read(key, value)) return false;
-    out = value;
-    return true;
+  std::optional<T> get(std::string_view key) const;
+  /// Replaces `setting` with the value of get(), if there is one. Returns whether it did.
+  template <class T>
+  bool read(std::string_view key, T& setting) const {
+    std::optional<T> value = get<T>(key);
+    if (value) setting = std::move(*value);
+    return value.has_value();
   }
+  template <class T>
+  bool read(std::string_view key, std::optional<T>& setting) const {
+    std::optional<T> value = get<T>(key);
+    if (value) setting = value;
+    return value.has_value();
+  }
+  /// One text or a list of them, with places. It is empty if the key is absent or has no valid item.
+  std::vector<const Node*> items(std::string_view key) const;
 
   /// Reports at the key (or, if absent, at the section).
   void error(std::string_view key, std::string message) const;
@@ -70,6 +69,30 @@ class SectionReader {
   std::string shown_;
   std::set<std::string> unusable_;
 };
+
+template <>
+std::optional<std::string> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<bool> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<int> SectionReader::get(std::string_view key) const;
+/// A count, a size, a bandwidth or a throughput, by the kind of the option.
+template <>
+std::optional<std::int64_t> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<Duration> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<DurationRange> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<DistributionSpec> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<Ratio> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<RateSpec> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<KeySpec> SectionReader::get(std::string_view key) const;
+template <>
+std::optional<PartitionChoice> SectionReader::get(std::string_view key) const;
 
 /// Items of a list; one that a comma cut short is reported, and the pieces are left out.
 std::vector<const Node*> sound_items(Context& context, const Node& list);

@@ -94,16 +94,16 @@ void check_timeline(Context& context, const std::vector<Entry>& timeline, const 
 /// Warns about entries that have an effect, but probably not the intended one.
 void warn_of_entries(Context& context, const std::vector<Entry>& timeline);
 
-/// One target as written; false (and reported) when it is none.
-bool read_target(Context& context, const Node& node, Target& target);
+/// One target as written; empty (and reported) when it is none.
+std::optional<Target> read_target(Context& context, const Node& node);
 
 /// One target or a list of them.
 std::vector<Target> read_targets(Context& context, const SectionReader& section, std::string_view key);
 std::vector<Target> read_target_list(Context& context, const Node& node);
 
 /// `orders-0` (or `orders`: partition -1).
-bool read_partition(Context& context, std::string_view text, const Place& place, std::string& topic, int& partition,
-                    bool whole_topic_too);
+std::optional<AssignedPartition> read_partition(Context& context, std::string_view text, const Place& place,
+                                                bool whole_topic_too);
 
 /// expect: lines of other variants are left out.
 std::vector<ExpectLine> read_expect(Context& context, const Node& node);

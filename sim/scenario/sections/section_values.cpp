@@ -1,5 +1,6 @@
 // The values of a section by their kinds.
 #include <algorithm>
+#include <expected>
 #include <iterator>
 
 #include "sim/common/util/strings.hpp"
@@ -28,12 +29,12 @@ std::string bound(const Option& option, std::int64_t value) {
   return std::to_string(value);
 }
 
-/// Stores a valid value in `out`, or reports its problem at `node`.
-template <class Parsed, class Value>
-bool store_parsed(Context& context, const Node& node, Parsed parsed, Value& out) {
-  if (!parsed.has_value()) context.error(node.place, parsed.error());
-  if (parsed.has_value()) out = std::move(*parsed);
-  return parsed.has_value();
+/// Returns a valid value, or reports its error at `node`.
+template <class T>
+std::optional<T> value_or_report(Context& context, const Node& node, std::expected<T, std::string> parsed) {
+  if (parsed) return std::move(*parsed);
+  context.error(node.place, parsed.error());
+  return std::nullopt;
 }
 
 }  // namespace
@@ -51,158 +52,155 @@ bool SectionReader::in_range(const Node& node, const Option& option, std::int64_
   return false;
 }
 
-bool SectionReader::read(std::string_view key, std::string& out) const {
+template <>
+std::optional<std::string> SectionReader::get(std::string_view key) const {
   const Node* node = text(key);
   const Option* known = option(key);
-  if (node == nullptr || known == nullptr) return false;
+  if (node == nullptr || known == nullptr) return std::nullopt;
   if (known->kind == ValueKind::words) {
     const auto words = list_items(known->words, " ");
     if (std::find(words.begin(), words.end(), node->text) == words.end()) {
       context_.error(node->place,
                      in_quotes(node->text) + " is not a valid value for " + in_quotes(key) + hint(node->text, words));
-      return false;
+      return std::nullopt;
     }
   }
-  out = node->text;
-  return true;
+  return node->text;
 }
 
-bool SectionReader::read(std::string_view key, bool& out) const {
+template <>
+std::optional<bool> SectionReader::get(std::string_view key) const {
   const Node* node = text(key);
-  return node != nullptr && store_parsed(context_, *node, read_boolean(node->text), out);
+  return node == nullptr ? std::nullopt : value_or_report(context_, *node, read_boolean(node->text));
 }
 
-bool SectionReader::read(std::string_view key, std::int64_t& out) const {
-  const Node* node = text(key);
-  const Option* known = option(key);
-  if (node == nullptr || known == nullptr) return false;
-  const auto value = known->kind == ValueKind::size         ? read_size(node->text)
-                     : known->kind == ValueKind::bandwidth  ? read_bandwidth(node->text)
-                     : known->kind == ValueKind::throughput ? read_throughput(node->text)
-                                                            : read_integer(node->text);
-  if (!value.has_value()) {
-    context_.error(node->place, value.error());
-    return false;
-  }
-  if (!in_range(*node, *known, *value)) return false;
-  out = *value;
-  return true;
-}
-
-bool SectionReader::read(std::string_view key, int& out) const {
-  std::int64_t value = 0;
-  if (!read(key, value)) return false;
-  out = static_cast<int>(value);  // every int option has a range below 2^31
-  return true;
-}
-
-bool SectionReader::read(std::string_view key, Duration& out) const {
+template <>
+std::optional<std::int64_t> SectionReader::get(std::string_view key) const {
   const Node* node = text(key);
   const Option* known = option(key);
-  if (node == nullptr || known == nullptr) return false;
-  const auto value = read_duration(node->text, known->kind == ValueKind::added_duration);
-  if (!value.has_value()) {
-    context_.error(node->place, value.error());
-    return false;
-  }
-  if (!in_range(*node, *known, value->count())) return false;
-  out = *value;
-  return true;
+  if (node == nullptr || known == nullptr) return std::nullopt;
+  const auto read_amount = known->kind == ValueKind::size         ? read_size
+                           : known->kind == ValueKind::bandwidth  ? read_bandwidth
+                           : known->kind == ValueKind::throughput ? read_throughput
+                                                                  : read_integer;
+  const auto value = value_or_report(context_, *node, read_amount(node->text));
+  return value && in_range(*node, *known, *value) ? value : std::nullopt;
 }
 
-bool SectionReader::read(std::string_view key, DurationRange& out) const {
-  const Node* node = text(key);
-  return node != nullptr && store_parsed(context_, *node, read_draw(node->text), out);
+template <>
+std::optional<int> SectionReader::get(std::string_view key) const {
+  // Every int option has a range below 2^31.
+  return get<std::int64_t>(key).transform([](std::int64_t value) { return static_cast<int>(value); });
 }
 
-bool SectionReader::read(std::string_view key, DistributionSpec& out) const {
+template <>
+std::optional<Duration> SectionReader::get(std::string_view key) const {
   const Node* node = text(key);
   const Option* known = option(key);
-  if (node == nullptr || known == nullptr) return false;
+  if (node == nullptr || known == nullptr) return std::nullopt;
+  const bool is_signed = known->kind == ValueKind::added_duration;
+  const auto value = value_or_report(context_, *node, read_duration(node->text, is_signed));
+  return value && in_range(*node, *known, value->count()) ? value : std::nullopt;
+}
+
+template <>
+std::optional<DurationRange> SectionReader::get(std::string_view key) const {
+  const Node* node = text(key);
+  return node == nullptr ? std::nullopt : value_or_report(context_, *node, read_draw(node->text));
+}
+
+template <>
+std::optional<DistributionSpec> SectionReader::get(std::string_view key) const {
+  const Node* node = text(key);
+  const Option* known = option(key);
+  if (node == nullptr || known == nullptr) return std::nullopt;
   const Quantity quantity = known->kind == ValueKind::size_distribution     ? Quantity::size
                             : known->kind == ValueKind::offset_distribution ? Quantity::offset
                                                                             : Quantity::duration;
   auto value = read_distribution(node->text, quantity, context_.folder);
   context_.usage.add(InputLimit::samples, value ? std::ssize(value->samples) : 0, node->place);
-  return store_parsed(context_, *node, std::move(value), out);
+  return value_or_report(context_, *node, std::move(value));
 }
 
-bool SectionReader::read(std::string_view key, Ratio& out) const {
+template <>
+std::optional<Ratio> SectionReader::get(std::string_view key) const {
   const Node* node = text(key);
-  return node != nullptr && store_parsed(context_, *node, read_share(node->text), out);
+  return node == nullptr ? std::nullopt : value_or_report(context_, *node, read_share(node->text));
 }
 
 namespace {
 
 /// One step of a rate: `{ for: 10s, rate: 100/s..900/s }`.
-bool read_step(Context& context, const Node& node, RateStep& out) {
+std::optional<RateStep> read_step(Context& context, const Node& node) {
   const SectionReader step(context, node, "producers/*/rate/*", "a rate step");
   const Node* rate = step.text("rate");
-  if (!node.is_map()) return false;
+  if (!node.is_map()) return std::nullopt;
   if (!step.has("for")) step.error("for", "a rate step needs 'for': its duration");
   if (rate == nullptr) {
     if (node.find("rate") == nullptr) step.error("rate", "a rate step needs 'rate'");
-    return false;
+    return std::nullopt;
   }
-  auto value = read_rate_step(rate->text);
-  if (!value.has_value()) context.error(rate->place, value.error());
-  out = value.value_or(RateStep{});
-  return step.read("for", out.length) && value.has_value();
+  auto value = value_or_report(context, *rate, read_rate_step(rate->text));
+  const auto length = step.get<Duration>("for");
+  if (!value || !length) return std::nullopt;
+  value->length = *length;
+  return value;
 }
 
 }  // namespace
 
-bool SectionReader::read(std::string_view key, RateSpec& out) const {
+template <>
+std::optional<RateSpec> SectionReader::get(std::string_view key) const {
   const Field* found = field(key);
-  if (found == nullptr) return false;
+  if (found == nullptr) return std::nullopt;
   if (found->value.is_list()) {
     RateSpec spec;
     spec.kind = RateSpec::Kind::steps;
     bool sound = !found->value.items.empty();
     if (!sound) context_.error(found->value.place, "the list of rate steps is empty");
     for (const Node* item : sound_items(context_, found->value)) {
-      RateStep step;
-      sound = read_step(context_, *item, step) && sound;
-      spec.steps.push_back(step);
+      if (const auto step = read_step(context_, *item))
+        spec.steps.push_back(*step);
+      else
+        sound = false;
     }
-    if (sound) out = std::move(spec);
-    return sound;
+    if (!sound) return std::nullopt;
+    return spec;
   }
   const Node* node = text(key);
-  return node != nullptr && store_parsed(context_, *node, read_rate(node->text), out);
+  return node == nullptr ? std::nullopt : value_or_report(context_, *node, read_rate(node->text));
 }
 
-bool SectionReader::read(std::string_view key, KeySpec& out) const {
+template <>
+std::optional<KeySpec> SectionReader::get(std::string_view key) const {
   const Node* node = text(key);
-  return node != nullptr && store_parsed(context_, *node, read_key_model(node->text), out);
+  return node == nullptr ? std::nullopt : value_or_report(context_, *node, read_key_model(node->text));
 }
 
-bool SectionReader::read(std::string_view key, PartitionChoice& out) const {
+template <>
+std::optional<PartitionChoice> SectionReader::get(std::string_view key) const {
   const Node* node = text(key);
-  return node != nullptr && store_parsed(context_, *node, read_partition_choice(node->text), out);
+  return node == nullptr ? std::nullopt : value_or_report(context_, *node, read_partition_choice(node->text));
 }
 
-bool SectionReader::read(std::string_view key, std::vector<const Node*>& out) const {
+std::vector<const Node*> SectionReader::items(std::string_view key) const {
   const Field* found = field(key);
-  if (found == nullptr) return false;
-  if (found->value.is_text()) {
-    out = {&found->value};
-    return true;
-  }
+  if (found == nullptr) return {};
+  if (found->value.is_text()) return {&found->value};
   if (!found->value.is_list()) {
     context_.error(found->value.place, in_quotes(key) + " must be a single value or a list, not a map");
-    return false;
+    return {};
   }
-  out.clear();
+  std::vector<const Node*> texts;
   for (const Node* item : sound_items(context_, found->value)) {
     if (item->is_text())
-      out.push_back(item);
+      texts.push_back(item);
     else
       context_.error(item->place,
                      "an item of " + in_quotes(key) + " must be a single value, not " + std::string(kind_name(*item)));
   }
   if (found->value.items.empty()) context_.error(found->value.place, in_quotes(key) + " is an empty list");
-  return !out.empty();
+  return texts;
 }
 
 }  // namespace kafkasim::sim

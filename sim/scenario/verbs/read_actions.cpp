@@ -62,8 +62,7 @@ void verbs::Reversal::read(ActionReader& in) {
 void verbs::Join::read(ActionReader& in) {
   const SectionReader& section = in.section;
   Entry& entry = in.entry;
-  std::vector<const Node*> names;
-  section.read("join", names);
+  const auto names = section.items("join");
   members = 1;
   section.read("members", members);
   for (const Node* name : names) {
@@ -131,8 +130,7 @@ void verbs::Restart::read(ActionReader& in) {
 void verbs::Slow::read(ActionReader& in) {
   check_clients(in, false);
   in.section.read("process", process);
-  std::string per;
-  per_poll = in.section.read("per", per) && per == "poll";
+  per_poll = in.section.get<std::string>("per") == "poll";
   if (!in.section.wrote("process")) in.section.error("slow", "'slow' needs 'process': the time per record");
 }
 

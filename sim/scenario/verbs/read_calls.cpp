@@ -15,16 +15,14 @@ namespace kafkasim::sim {
 namespace {
 
 /// `+1s`, `-5s`: from now; `5s`: since the start of the run.
-bool read_time(Context& context, const Node& node, std::string_view text, TimeSpec& time) {
+std::optional<TimeSpec> read_time(Context& context, const Node& node, std::string_view text) {
   text = trimmed(text);
   const auto value = read_duration(text, true);
   if (!value) {
     context.error(node.place, value.error());
-    return false;
+    return std::nullopt;
   }
-  time.time = *value;
-  time.from_now = text.front() == '+' || text.front() == '-';
-  return true;
+  return TimeSpec{*value, text.front() == '+' || text.front() == '-'};
 }
 
 std::optional<std::string> text_or_null(Context& context, const Node& node) {
@@ -45,11 +43,10 @@ void read_record(Context& context, const Node& node, std::vector<verbs::GivenRec
   record.key = text_or_null(context, node.items[0]);
   record.value = text_or_null(context, node.items[1]);
   if (parts == 3) {
-    TimeSpec time;
     if (!node.items[2].is_text())
       context.error(node.items[2].place, "a record's timestamp must be a duration, such as -5s");
-    else if (read_time(context, node.items[2], node.items[2].text, time))
-      record.time = time;
+    else if (const auto time = read_time(context, node.items[2], node.items[2].text))
+      record.time = *time;
   }
   batch.push_back(std::move(record));
 }
@@ -168,11 +165,11 @@ void read_offsets(Context& context, const SectionReader& section, PartitionOffse
   const Node* map = section.map("offsets");
   if (map == nullptr) return;
   for (const Field& field : map->fields) {
-    AssignedPartition partition;
-    if (!read_partition(context, field.key, field.place, partition.topic, partition.partition, false)) continue;
+    auto partition = read_partition(context, field.key, field.place, false);
+    if (!partition) continue;
     const auto offset = read_integer(field.value.is_text() ? field.value.text : "");
     if (offset && *offset >= 0)
-      offsets.emplace_back(std::move(partition), *offset);
+      offsets.emplace_back(std::move(*partition), *offset);
     else
       context.error(field.value.place, "an offset must be a whole number, 0 or above");
   }
@@ -188,7 +185,8 @@ void read_offset_to(Context& context, const SectionReader& section, SeekTarget& 
     target.to = SeekTarget::To::end;
   } else if (node->text.starts_with(kTimestamp)) {
     target.to = SeekTarget::To::time;
-    read_time(context, *node, std::string_view{node->text}.substr(kTimestamp.size()), target.time);
+    target.time =
+        read_time(context, *node, std::string_view{node->text}.substr(kTimestamp.size())).value_or(TimeSpec{});
   } else if (const auto offset = read_integer(node->text); offset && *offset >= 0) {
     target.offset = *offset;
   } else {
@@ -198,28 +196,20 @@ void read_offset_to(Context& context, const SectionReader& section, SeekTarget& 
 
 void read_partitions(Context& context, const SectionReader& section, std::string_view key, bool whole,
                      std::vector<AssignedPartition>& partitions) {
-  std::vector<const Node*> names;
-  if (!section.read(key, names)) return;
-  for (const Node* node : names) {
-    AssignedPartition one;
-    if (read_partition(context, node->text, node->place, one.topic, one.partition, whole))
-      partitions.push_back(std::move(one));
-  }
+  for (const Node* node : section.items(key))
+    if (auto one = read_partition(context, node->text, node->place, whole)) partitions.push_back(std::move(*one));
 }
 
 void verbs::Send::read(ActionReader& in) {
   check_clients(in, true);
   const SectionReader& section = in.section;
-  std::vector<const Node*> nodes;
   section.read("records", records);
-  if (section.read("values", nodes))
-    for (const Node* value : nodes) values.push_back(value->text);
+  for (const Node* value : section.items("values")) values.push_back(value->text);
   read_batches(in.context, section, *this);
   const int said =
       (section.wrote("records") ? 1 : 0) + (section.wrote("values") ? 1 : 0) + (section.wrote("batches") ? 1 : 0);
   if (said != 1) section.error("send", "'send' needs exactly one of 'records', 'values' and 'batches'");
-  std::string end;
-  if (section.read("transaction", end)) {
+  if (const auto end = section.get<std::string>("transaction")) {
     commits = end == "commit";
     check_transactional(in);
   }
@@ -285,9 +275,7 @@ void verbs::Unsubscribe::read(ActionReader& in) { check_clients(in, false); }
 
 void verbs::Subscribe::read(ActionReader& in) {
   check_clients(in, false);
-  std::vector<const Node*> names;
-  if (!in.section.read("to", names)) return;
-  for (const Node* node : names) {
+  for (const Node* node : in.section.items("to")) {
     if (!in.context.topics.contains(node->text))
       in.context.error(node->place,
                        "unknown topic " + in_quotes(node->text) + hint(node->text, keys_of(in.context.topics)));
@@ -297,9 +285,8 @@ void verbs::Subscribe::read(ActionReader& in) {
 
 void verbs::Acknowledge::read(ActionReader& in) {
   check_clients(in, false);
-  std::string word;
-  if (in.section.read("type", word))
-    type = static_cast<Type>(std::find(std::begin(kTypeNames), std::end(kTypeNames), word) - std::begin(kTypeNames));
+  if (const auto word = in.section.get<std::string>("type"))
+    type = static_cast<Type>(std::find(std::begin(kTypeNames), std::end(kTypeNames), *word) - std::begin(kTypeNames));
   if (in.section.wrote("offsets") && in.section.wrote("partitions"))
     in.section.error("partitions", "'offsets' already names the partitions; remove 'partitions'");
   read_offsets(in.context, in.section, offsets);
@@ -326,8 +313,7 @@ void verbs::SendOffsets::read(ActionReader& in) {
   const auto known = context.groups.find(group_name);
   if (known == context.groups.end())
     in.section.error("group", "unknown group " + in_quotes(group) + hint(group_name, keys_of(context.groups)));
-  else if (!number || *number < 1 ||
-           (*number > known->second && !context.growing_groups.contains(group_name)))
+  else if (!number || *number < 1 || (*number > known->second && !context.growing_groups.contains(group_name)))
     in.section.error("group", in_quotes(group_name) + " has no member " + in_quotes(group));
   if (slash == std::string::npos && offsets.empty() && !in.section.wrote("offsets"))
     in.section.error("group", "without 'offsets', 'group' must name a member, such as " + in_quotes(group_name + "/1") +

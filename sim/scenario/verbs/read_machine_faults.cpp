@@ -29,9 +29,7 @@ void reject_for_controllers(const ActionReader& in, std::string_view key, const 
 }
 
 std::optional<AssignedPartition> read_one_partition(Context& context, const Node& node) {
-  AssignedPartition one;
-  if (!read_partition(context, node.text, node.place, one.topic, one.partition, false)) return std::nullopt;
-  return one;
+  return read_partition(context, node.text, node.place, false);
 }
 
 /// `dir: 2` or `dir: orders-0`.
@@ -56,8 +54,7 @@ void read_factor(Context& context, const SectionReader& section, verbs::SlowDisk
   const Node* node = section.field("by") == nullptr ? nullptr : section.text("by");
   if (node == nullptr) return;
   const std::string_view text = trimmed(node->text);
-  const auto times =
-      read_decimal(text.ends_with('x') ? trimmed(text.substr(0, text.size() - 1)) : "");
+  const auto times = read_decimal(text.ends_with('x') ? trimmed(text.substr(0, text.size() - 1)) : "");
   const Ratio factor = times ? to_ratio(*times) : Ratio{};
   if (!times || factor.numerator < factor.denominator || factor.numerator > kMost * factor.denominator ||
       factor.denominator > kMost) {
@@ -85,16 +82,12 @@ void read_drift(Context& context, const SectionReader& section, verbs::Clock& cl
 void verbs::LoseData::read(ActionReader& in) {
   check_brokers(in);
   const SectionReader& section = in.section;
-  std::vector<const Node*> names;
-  if (section.read("partitions", names))
-    for (const Node* name : names)
-      if (const auto one = read_one_partition(in.context, *name)) partitions.push_back(*one);
+  for (const Node* name : section.items("partitions"))
+    if (const auto one = read_one_partition(in.context, *name)) partitions.push_back(*one);
   section.read("to", to);
-  bool all = false;
-  section.read("all", all);
+  const bool all = section.get<bool>("all").value_or(false);
   for (const std::string_view key : {"partitions", "to"}) reject_for_controllers(in, key, "write 'all: true' instead");
-  std::string marker;
-  keep_marker = section.read("marker", marker);
+  keep_marker = section.get<std::string>("marker").has_value();
   if (all && (section.wrote("partitions") || section.wrote("to")))
     section.error("all", "'all' deletes all data; remove 'partitions' and 'to'");
   if (!all && !section.wrote("partitions") && !section.wrote("to"))

@@ -27,9 +27,9 @@ bool is_excluded(std::string_view key, const std::string& name, Release release)
 // The names under `key`. Without that key, all of `known` that MirrorMaker 2 does not exclude.
 std::vector<std::string> mirrored_names(Context& context, const SectionReader& section, std::string_view key,
                                         const std::string& noun, const std::vector<std::string>& known) {
-  std::vector<const Node*> items;
+  const auto items = section.items(key);
   std::vector<std::string> names;
-  if (!section.read(key, items))
+  if (items.empty())
     for (const std::string& name : known)
       if (!is_excluded(key, name, context.rules.release)) names.push_back(name);
   for (const Node* item : items) {
@@ -45,7 +45,7 @@ std::vector<std::string> mirrored_names(Context& context, const SectionReader& s
 void read_mirror_config(Context& context, const Node& node, MirrorSpec& mirror) {
   const SectionReader config{context, node, "mirror/config", "mirror.config"};
   const auto interval = [&config](std::string_view key, Duration unit, Duration& out) {
-    if (std::int64_t count = 0; config.read(key, count)) out = unit * count;
+    if (const auto count = config.get<std::int64_t>(key)) out = unit * *count;
   };
   interval("offset.flush.interval.ms", 1ms, mirror.flush_interval);
   interval("emit.checkpoints.interval.seconds", 1s, mirror.checkpoint_interval);
@@ -53,7 +53,7 @@ void read_mirror_config(Context& context, const Node& node, MirrorSpec& mirror) 
   config.read("offset.lag.max", mirror.offset_lag_max);
   config.read("max.partition.fetch.bytes", mirror.fetch_bytes);
   config.read("sync.group.offsets.enabled", mirror.syncs_group_offsets);
-  if (std::string support; config.read("exactly.once.source.support", support))
+  if (const auto support = config.get<std::string>("exactly.once.source.support"))
     mirror.exactly_once = support == "enabled";
 }
 
@@ -158,8 +158,8 @@ void check_entry_with_mirror(Context& context, const MirrorSpec& mirror, const E
 
 void verbs::FailOver::read(ActionReader& in) {
   constexpr std::string_view kChoices[] = {"synced", "translated", "same", "earliest", "latest"};
-  if (std::string word; in.section.read("offsets", word))
-    offsets = static_cast<FailoverOffsets>(std::find(std::begin(kChoices), std::end(kChoices), word) - kChoices);
+  if (const auto word = in.section.get<std::string>("offsets"))
+    offsets = static_cast<FailoverOffsets>(std::find(std::begin(kChoices), std::end(kChoices), *word) - kChoices);
 }
 
 void read_mirror(Context& context, const Node* node, Scenario& scenario) {

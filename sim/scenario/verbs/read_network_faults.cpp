@@ -14,8 +14,7 @@ namespace {
 
 void read_direction(const SectionReader& section, verbs::Direction& direction) {
   using verbs::Direction;
-  std::string word;
-  if (section.read("direction", word))
+  if (const auto word = section.get<std::string>("direction"))
     direction = word == "out" ? Direction::out : word == "in" ? Direction::in : Direction::both;
 }
 
@@ -60,10 +59,7 @@ void verbs::Partition::read(ActionReader& in) {
   }
 }
 
-void verbs::Isolate::read(ActionReader& in) {
-  std::string word;
-  except_clients = in.section.read("except", word);
-}
+void verbs::Isolate::read(ActionReader& in) { except_clients = in.section.get<std::string>("except").has_value(); }
 
 void verbs::Cut::read(ActionReader& in) {
   read_direction(in.section, direction);

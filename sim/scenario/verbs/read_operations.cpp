@@ -52,13 +52,13 @@ void read_broker_target(ActionReader& in) {
     return in.context.error(in.head.value.place, "write only the id of the broker: '" + std::string{in.head.key} +
                                                      ": " + text.substr(kPrefix.size()) + "'");
   }
-  int id = 0;
-  if (!in.section.read(in.head.key, id)) return;
+  const auto id = in.section.get<int>(in.head.key);
+  if (!id) return;
   if (in.head.key == "remove_broker" && read_broker_id(in.context, in.head.value.text, in.head.value.place) < 0) return;
   Target& target = in.entry.targets.emplace_back();
   target.kind = TargetKind::broker;
-  target.number = id;
-  target.text = "broker " + std::to_string(id);
+  target.number = *id;
+  target.text = "broker " + std::to_string(*id);
   if (in.entry.when.kind == When::Kind::every)
     in.context.error(in.entry.place, in_quotes(in.head.key) + " cannot repeat; remove 'every'");
 }
@@ -151,13 +151,12 @@ void verbs::RemoveBroker::read(ActionReader& in) { read_broker_target(in); }
 
 void verbs::Reassign::read(ActionReader& in) {
   read_partitions(in.context, in.section, "reassign", true, partitions);
-  bool cancel = false;
-  in.section.read("cancel", cancel);
+  const bool cancel = in.section.get<bool>("cancel").value_or(false);
   throttle = read_throttle(in);
   if (cancel == (in.section.wrote("to") || in.section.wrote("throttle")))
     in.section.error("reassign", "'reassign' needs 'to: [BROKERS]' or 'throttle', or else 'cancel: true'");
-  std::vector<const Node*> brokers;
-  if (!in.section.read("to", brokers)) return;
+  const auto brokers = in.section.items("to");
+  if (brokers.empty()) return;
   const Field* gets = in.section.field("gets");  // null also if its value is malformed
   for (const Node* node : brokers) {
     const auto id = read_integer(node->text);

@@ -15,11 +15,11 @@ namespace kafkasim::sim {
 
 namespace {
 
-bool known_topic(Context& context, const Node& node, std::string& topic) {
-  topic = node.text;
-  if (context.topics.contains(topic)) return true;
-  context.error(node.place, "unknown topic " + in_quotes(topic) + hint(topic, keys_of(context.topics)));
-  return false;
+/// Returns the name, and reports it if the topic is unknown.
+std::string read_topic_name(Context& context, const Node& node) {
+  if (!context.topics.contains(node.text))
+    context.error(node.place, "unknown topic " + in_quotes(node.text) + hint(node.text, keys_of(context.topics)));
+  return node.text;
 }
 
 void read_group_name(ActionReader& in, std::string& group) {
@@ -64,14 +64,14 @@ void alter_group(ActionReader& in, const Node* set, const GroupSpec& group, verb
 
 /// `broker 2`, `all brokers`. What a running broker does not take needs a new start (DynamicBrokerConfig).
 void alter_brokers(ActionReader& in, const Node* set, verbs::AlterConfig& change) {
-  Target target;
-  if (!read_target(in.context, in.head.value, target)) return;
-  if (target.kind != TargetKind::broker && target.kind != TargetKind::all_brokers) {
+  const auto target = read_target(in.context, in.head.value);
+  if (!target) return;
+  if (target->kind != TargetKind::broker && target->kind != TargetKind::all_brokers) {
     in.context.error(in.head.value.place,
                      "'alter_config' needs a topic, a consumer group, 'broker N' or 'all brokers'");
     return;
   }
-  change.broker = target.kind == TargetKind::broker ? target.number : -1;
+  change.broker = target->kind == TargetKind::broker ? target->number : -1;
   const bool refusal = wants_refusal(in.section, ErrorCode::INVALID_REQUEST);
   BrokerConfig values;
   const UserSettings user = read_config(in.context, set, Section::broker, values, refusal);
@@ -147,8 +147,7 @@ void declare_topics(Context& context, const Node& node, const Field& head, const
 
 void verbs::Elect::read(ActionReader& in) {
   read_partitions(in.context, in.section, "elect", true, partitions);
-  std::string type;
-  unclean = in.section.read("type", type) && type == "unclean";
+  unclean = in.section.get<std::string>("type") == "unclean";
 }
 
 void verbs::CreateTopic::read(ActionReader& in) {
@@ -170,14 +169,12 @@ void verbs::Fence::read(ActionReader& in) { TransactionCall::read(in); }
 
 void verbs::AbortTransaction::read(ActionReader& in) {
   in.section.read("offset", offset);
-  AssignedPartition at;
   if (const Node* name = in.section.text("abort_transaction"))
-    if (read_partition(in.context, name->text, name->place, at.topic, at.partition, false))
-      partitions.push_back(std::move(at));
+    if (auto at = read_partition(in.context, name->text, name->place, false)) partitions.push_back(std::move(*at));
 }
 
 void verbs::AddPartitions::read(ActionReader& in) {
-  if (in.head.value.is_text()) known_topic(in.context, in.head.value, topic.name);
+  if (in.head.value.is_text()) topic.name = read_topic_name(in.context, in.head.value);
   if (!in.section.wrote("to"))
     in.section.error("add_partitions", "'add_partitions' needs 'to': the new total number of partitions");
   read_assignment(in.context, in.section, topic);
@@ -239,7 +236,7 @@ void verbs::DeleteTopic::read(ActionReader& in) {
   if (name == nullptr) return;
   if (name->text == "__consumer_offsets" || name->text == "__transaction_state" || name->text == "__share_group_state")
     return in.context.error(name->place, not_modelled("deleting an internal topic"));
-  known_topic(in.context, *name, topic.name);
+  topic.name = read_topic_name(in.context, *name);
   topic.config = in.context.topic_defaults;  // the settings with which a broker would create it again
 }
 

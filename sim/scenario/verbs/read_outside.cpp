@@ -26,8 +26,8 @@ constexpr std::string_view kToldVerbs[] = {"crash",       "power_loss",     "shu
 
 void read_listener(const SectionReader& section, ApplicationSpec& application) {
   application.principal = read_principal(section, "");
-  if (std::string protocol; section.read("security.protocol", protocol))
-    application.protocol = security_protocol_of(protocol);
+  if (const auto protocol = section.get<std::string>("security.protocol"))
+    application.protocol = security_protocol_of(*protocol);
   // Without the key, `--security` can give the protocol.
   const SecurityProtocol protocol = application.protocol.value_or(SecurityProtocol::sasl_ssl);
   if (section.read("sasl.mechanism", application.mechanism) && !uses_sasl(protocol))
@@ -46,9 +46,7 @@ ApplicationSpec read_application(Context& context, const Field& field) {
   const SectionReader section{context, field.value, "outside/*", "outside." + field.key};
   if (section.read("rack", application.rack)) context.racks.insert(application.rack);
   read_listener(section, application);
-  std::vector<const Node*> groups;
-  section.read("groups", groups);
-  for (const Node* group : groups) {
+  for (const Node* group : section.items("groups")) {
     if (group->text != field.key && !context.outside_groups.contains(group->text) &&
         context.names.contains(group->text))
       context.error(group->place, in_quotes(group->text) + " is already the name of a " +

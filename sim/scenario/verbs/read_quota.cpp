@@ -49,10 +49,10 @@ std::optional<std::int64_t> read_quota_limit(Context& context, const Node& node,
   if (text == "none") return kUnlimited;
   const bool is_time = type == QuotaType::request;
   if (is_time) require_release(context, node.place, "request quotas (KIP-124)", {0, 11});
-  const auto limit =
-      is_time ? read_with_unit(text.ends_with('%') ? node.text : node.text + "%", kPercent, "share", "5%")
-      : text.ends_with("/s") ? read_size(text.substr(0, text.size() - 2))
-                             : read_integer(text);
+  const auto limit = is_time
+                         ? read_with_unit(text.ends_with('%') ? node.text : node.text + "%", kPercent, "share", "5%")
+                     : text.ends_with("/s") ? read_size(text.substr(0, text.size() - 2))
+                                            : read_integer(text);
   if (limit && *limit > 0) return std::min(*limit, kLargest);
   context.error(node.place, is_time ? "'request_percentage' must be a positive number such as 50 or 0.5, or none"
                                     : "a byte rate must be a positive rate such as 50KB/s, a number of bytes per "

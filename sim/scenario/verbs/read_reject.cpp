@@ -94,18 +94,18 @@ const RejectableRequest* read_rejected_request(ActionReader& in) {
 }
 
 ErrorCode read_injected_error(ActionReader& in, const RejectableRequest& request) {
-  std::string wanted, known;
-  const bool is_given = in.section.read("error", wanted);
+  std::string known;
+  const auto wanted = in.section.get<std::string>("error");
   std::istringstream errors{std::string{request.own_errors} + " " + std::string{request.common_errors} +
                             " UNKNOWN_SERVER_ERROR"};
   for (std::string name; errors >> name; known += (known.empty() ? "" : ", ") + name) {
-    ErrorCode code{};
-    INVARIANT(parse_error_code(name, code), "the table has known errors");
-    if (name == wanted) return code;
+    const auto code = parse_error_code(name);
+    INVARIANT(code.has_value(), "the table has known errors");
+    if (name == wanted) return *code;
   }
-  in.section.error(is_given ? "error" : "reject",
-                   (is_given ? in_quotes(wanted) + " is not an error code of " + std::string{request.name}
-                             : "'reject' needs an 'error'") +
+  in.section.error(wanted ? "error" : "reject",
+                   (wanted ? in_quotes(*wanted) + " is not an error code of " + std::string{request.name}
+                           : "'reject' needs an 'error'") +
                        "; choose from " + known);
   return ErrorCode::NONE;
 }
@@ -115,9 +115,7 @@ ErrorCode read_injected_error(ActionReader& in, const RejectableRequest& request
 void verbs::Reject::read(ActionReader& in) {
   if (in.context.applications.empty())
     in.section.error("reject", "'reject' answers only real clients; add 'outside', and use `kafkasim serve`");
-  std::vector<const Node*> names;
-  in.section.read("from", names);
-  for (const Node* name : names) {
+  for (const Node* name : in.section.items("from")) {
     if (!in.context.applications.contains(name->text))
       in.context.error(name->place, in_quotes(name->text) +
                                         " is not a real application; name one from 'outside', or write 'client' with "

@@ -11,8 +11,7 @@ namespace kafkasim::sim {
 namespace {
 
 AclOperations read_acl_operations(const ActionReader& in, std::string_view key) {
-  std::vector<const Node*> words;
-  in.section.read(key, words);
+  const auto words = in.section.items(key);
   AclOperations operations = 0;
   for (const Node* word : words) {
     const auto* found = std::find(std::begin(kAclOperationNames), std::end(kAclOperationNames), word->text);
@@ -133,17 +132,17 @@ void verbs::Expire::read(ActionReader& in) {
                             "'certificate of BROKER'");
   Node owner = *node;
   owner.text.erase(0, owner.text.find(" of ") + 4);
-  Target target;
-  if (!read_target(in.context, owner, target)) return;
-  const bool client = target.kind == TargetKind::client || target.kind == TargetKind::clients;
-  if (target.names_controllers() || target.kind == TargetKind::zookeeper)
+  const auto target = read_target(in.context, owner);
+  if (!target) return;
+  const bool client = target->kind == TargetKind::client || target->kind == TargetKind::clients;
+  if (target->names_controllers() || target->kind == TargetKind::zookeeper)
     return in.context.error(node->place, not_modelled("authentication at controllers and ZooKeeper servers") +
                                              "; name a broker or a client");
   if (!certificate && !client)
     return in.context.error(node->place,
                             "only a client's credential can be revoked; for a broker, write "
                             "'certificate of'");
-  in.entry.targets.push_back(std::move(target));
+  in.entry.targets.push_back(std::move(*target));
 }
 
 void check_security(Context& context, const Scenario& scenario) {

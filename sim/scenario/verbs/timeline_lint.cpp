@@ -38,8 +38,7 @@ class WrittenKeys {
   }
   bool contains(const std::string& key) const {
     const auto number = read_integer(key.starts_with('k') ? std::string_view{key}.substr(1) : "");
-    const bool numbered =
-        number && *number >= 0 && *number < numbered_ && key == "k" + std::to_string(*number);
+    const bool numbered = number && *number >= 0 && *number < numbered_ && key == "k" + std::to_string(*number);
     return numbered || std::find(constants_.begin(), constants_.end(), key) != constants_.end();
   }
   /// The end of a warning, such as "; the keys are k0 to k9".

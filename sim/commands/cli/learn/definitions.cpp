@@ -58,13 +58,13 @@ std::vector<Definition> items_of_page(const char* page, const char* kind) {
 
 void add_errors(std::vector<Definition>& definitions) {
   for (Definition& error : items_of_page("errors.md", "error")) {
-    if (ErrorCode code{}; parse_error_code(error.heading, code)) {
-      error.names.insert(error.names.end(), {std::string{exception_name(code)}, std::string{librdkafka_name(code)}});
+    if (const auto code = parse_error_code(error.heading)) {
+      error.names.insert(error.names.end(), {std::string{exception_name(*code)}, std::string{librdkafka_name(*code)}});
       // Negative codes are made by a client, and have no number on the wire.
-      if (static_cast<int>(code) >= -1)
-        error.paragraphs.push_back("Error code " + std::to_string(static_cast<int>(code)) +
-                                   ". Java: " + std::string{exception_name(code)} +
-                                   (retriable(code) ? ", which is retriable." : "."));
+      if (static_cast<int>(*code) >= -1)
+        error.paragraphs.push_back("Error code " + std::to_string(static_cast<int>(*code)) +
+                                   ". Java: " + std::string{exception_name(*code)} +
+                                   (retriable(*code) ? ", which is retriable." : "."));
     }
     definitions.push_back(std::move(error));
   }

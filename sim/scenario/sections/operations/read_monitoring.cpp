@@ -67,8 +67,7 @@ void read_monitoring(Context& context, const SectionReader& top, Scenario& scena
       section.error("alerts", "a scenario can have at most " + std::to_string(kMostAlertRules) + " alert rules");
     for (const Field& field : alerts->fields) spec.alerts.push_back(read_alert(context, field));
   }
-  std::string collection;
-  section.read("collection", collection);
+  const std::string collection = section.get<std::string>("collection").value_or("");
   for (const StandardAlert& rule : kStandardAlerts) {
     const auto replaces = [&rule](const AlertSpec& alert) { return alert.name == rule.name; };
     if ((collection == "all" || collection == rule.collection) &&

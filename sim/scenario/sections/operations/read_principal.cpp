@@ -6,9 +6,9 @@
 namespace kafkasim::sim {
 
 std::string read_principal(const SectionReader& section, const std::string& fallback) {
-  std::string name;
-  if (!section.read("principal", name)) return fallback;
-  if (name.starts_with("User:")) name.erase(0, 5);
+  const auto written = section.get<std::string>("principal");
+  if (!written) return fallback;
+  std::string name = written->substr(written->starts_with("User:") ? 5 : 0);
   const bool is_subject = name.find('=') != std::string::npos;  // of a certificate
   const auto allowed = [is_subject](char c) {
     if (is_subject) return static_cast<unsigned char>(c) >= ' ' && c != '\x7f';

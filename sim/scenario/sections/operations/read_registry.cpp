@@ -139,11 +139,10 @@ void read_registry(Context& context, const SectionReader& top, RegistrySpec& reg
 }
 
 int read_schema_version(const Context& context, const SectionReader& section, int otherwise) {
-  int version = 0;
-  if (section.option("schema") == nullptr || !section.read("schema", version))
-    return context.schema_versions > 0 ? otherwise : 0;
-  if (version <= context.schema_versions) return version;
-  section.error("schema", "no topic has the schema version " + std::to_string(version) +
+  const auto version = section.option("schema") == nullptr ? std::nullopt : section.get<int>("schema");
+  if (!version) return context.schema_versions > 0 ? otherwise : 0;
+  if (*version <= context.schema_versions) return *version;
+  section.error("schema", "no topic has the schema version " + std::to_string(*version) +
                               "; list the versions in a topic, such as schemas: { 2: add optional }");
   return 0;
 }

@@ -57,8 +57,7 @@ void read_state_store(Context& context, const SectionReader& section, const std:
   store.read("restore.process", spec.restore_time);
   store.read("persistent", spec.persistent);
   store.read("num.standby.replicas", spec.standby_replicas);
-  int instances = 1;
-  section.read("instances", instances);
+  const int instances = section.get<int>("instances").value_or(1);
   if (spec.standby_replicas > 0 && spec.standby_replicas < instances - 1)
     store.error("num.standby.replicas",
                 "the placement of standby tasks is not modelled, so every other instance must have one; write 0 or " +
