@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
+#include <optional>
 #include <ostream>
 #include <set>
 
@@ -18,9 +19,11 @@ namespace {
 using core::AssignorMember;
 using core::AssignorTopic;
 
-bool read_number(const std::string& text, std::int32_t& number) {
+std::optional<std::int32_t> read_number(const std::string& text) {
+  std::int32_t number = 0;
   const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return code == std::errc{} && end == text.data() + text.size();
+  if (code != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+  return number;
 }
 
 struct AssignInput {
@@ -37,7 +40,8 @@ struct AssignInput {
     topic.name = text.substr(0, colon);
     const std::string count = colon == std::string::npos ? "" : text.substr(colon + 1);
     if (topic.name.empty() || count.empty()) return fail("--topic " + text + ": write NAME:COUNT, such as orders:6");
-    if (!read_number(count, topic.partitions) || topic.partitions < 1 || topic.partitions > 100'000)
+    topic.partitions = read_number(count).value_or(0);
+    if (topic.partitions < 1 || topic.partitions > 100'000)
       return fail("--topic " + text + ": the partition count must be a whole number from 1 to 100000");
     if (find(topic.name) != nullptr) return fail("--topic " + text + ": this topic is given twice");
     topic.id = TopicId{static_cast<std::int32_t>(topics.size())};
@@ -78,16 +82,15 @@ struct AssignInput {
     if (equals == std::string::npos) return fail("--owned " + text + ": write NAME=TOPIC-0+TOPIC-1");
     if (who == members.end())
       return fail("--owned " + text + ": there is no --member '" + text.substr(0, equals) + "'");
-    std::int32_t generation = 1;
-    if (at != std::string::npos && at > equals && !read_number(text.substr(at + 1), generation))
-      return fail("--owned " + text + ": @ must be followed by a generation, such as @3");
-    who->generation = Generation{generation};
+    const auto generation = at != std::string::npos && at > equals ? read_number(text.substr(at + 1)) : 1;
+    if (!generation) return fail("--owned " + text + ": @ must be followed by a generation, such as @3");
+    who->generation = Generation{*generation};
     const std::size_t end = at != std::string::npos && at > equals ? at : text.size();
     for (const std::string& part : list_items(text.substr(equals + 1, end - equals - 1), "+")) {
       const std::size_t dash = part.rfind('-');
       const AssignorTopic* topic = dash == std::string::npos ? nullptr : find(part.substr(0, dash));
-      std::int32_t number = 0;
-      if (topic == nullptr || !read_number(part.substr(dash + 1), number) || number < 0 || number >= topic->partitions)
+      const std::int32_t number = read_number(part.substr(dash + 1)).value_or(-1);
+      if (topic == nullptr || number < 0 || number >= topic->partitions)
         return fail("--owned " + text + ": there is no partition '" + part + "'");
       who->owned.push_back({topic->id, number});
     }

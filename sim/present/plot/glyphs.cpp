@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <charconv>
+#include <optional>
 
 #include "sim/common/util/subprocess.hpp"
 #include "sim/common/util/utf8.hpp"
@@ -43,16 +44,16 @@ bool is_ascii_text(std::string_view text) {
   return true;
 }
 
-// Parses a range such as "20-7e" or "a0". Returns false if the text is not hexadecimal.
-bool read_range(std::string_view text, Glyphs::Range& range) {
+// Parses a range such as "20-7e" or "a0". Returns nothing if the text is not hexadecimal.
+std::optional<Glyphs::Range> read_range(std::string_view text) {
   std::uint32_t first = 0, last = 0;
   const char* const end = text.data() + text.size();
   const auto low = std::from_chars(text.data(), end, first, 16);
-  if (low.ec != std::errc{}) return false;
+  if (low.ec != std::errc{}) return std::nullopt;
   last = first;
-  if (low.ptr != end && *low.ptr == '-' && std::from_chars(low.ptr + 1, end, last, 16).ec != std::errc{}) return false;
-  range = {first, last};
-  return true;
+  if (low.ptr != end && *low.ptr == '-' && std::from_chars(low.ptr + 1, end, last, 16).ec != std::errc{})
+    return std::nullopt;
+  return Glyphs::Range{first, last};
 }
 
 }  // namespace
@@ -66,7 +67,7 @@ Glyphs Glyphs::listed(std::string_view lists) {
   std::vector<Range> ranges;
   while (!lists.empty()) {
     const std::size_t end = std::min(lists.find_first_of(" \n"), lists.size());
-    if (Range range; read_range(lists.substr(0, end), range)) ranges.push_back(range);
+    if (const auto range = read_range(lists.substr(0, end))) ranges.push_back(*range);
     lists.remove_prefix(std::min(end + 1, lists.size()));
   }
   std::sort(ranges.begin(), ranges.end());

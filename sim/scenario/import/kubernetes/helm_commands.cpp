@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
+#include <optional>
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -128,8 +129,11 @@ void add_helm_option(const std::string& option, const std::string& value, HelmCo
   }
 }
 
-// `words` follow the name of the program. Returns whether they install a chart named kafka.
-bool read_helm_call(const compose::Words& words, HelmCommand& command) {
+// `words` follow the name of the program. Returns the command if they install a chart named kafka.
+std::optional<HelmCommand> read_helm_call(const compose::Words& words, const std::string& path) {
+  HelmCommand command;
+  command.path = path;
+  command.sets.kind = Node::Kind::map;
   compose::Words operands;
   for (std::size_t i = 0; i < words.size(); ++i) {
     if (!words[i].starts_with('-')) {
@@ -144,11 +148,12 @@ bool read_helm_call(const compose::Words& words, HelmCommand& command) {
       value = words[++i];
     add_helm_option(option, value, command);
   }
-  if (operands.size() < 2 || !is_among(operands[0], "install upgrade template")) return false;
+  if (operands.size() < 2 || !is_among(operands[0], "install upgrade template")) return std::nullopt;
   const std::string& chart = operands[std::min<std::size_t>(2, operands.size() - 1)];
   command.names_bitnami = command.names_bitnami || has_part(chart, "bitnami");
   if (operands.size() > 3) command.unread.emplace_back("further arguments");
-  return compose::base_name(chart) == "kafka";
+  if (compose::base_name(chart) != "kafka") return std::nullopt;
+  return command;
 }
 
 }  // namespace
@@ -162,10 +167,8 @@ std::vector<HelmCommand> helm_commands(const InputFile& file) {
     const auto helm = std::find_if(call.words.begin(), call.words.end(),
                                    [](const std::string& word) { return compose::base_name(word) == "helm"; });
     if (helm == call.words.end() || call.words.front() == "echo") continue;
-    HelmCommand command;
-    command.path = file.path;
-    command.sets.kind = Node::Kind::map;
-    if (read_helm_call({std::next(helm), call.words.end()}, command)) commands.push_back(std::move(command));
+    if (auto command = read_helm_call({std::next(helm), call.words.end()}, file.path))
+      commands.push_back(std::move(*command));
   }
   return commands;
 }
