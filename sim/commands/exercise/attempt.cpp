@@ -68,9 +68,9 @@ std::string accepted_value(const ExerciseSetting& setting, const std::string& te
     if (number && number >= range_number(setting, setting.low) && number <= range_number(setting, setting.high))
       return range_text(setting, *number);
   }
-  const char* const form = !setting.choices.empty()          ? ""
+  const char* const form = !setting.choices.empty()     ? ""
                            : read_integer(setting.high) ? "a whole number from "
-                                                             : "a duration in s or ms from ";
+                                                        : "a duration in s or ms from ";
   throw OutputError{setting.name + " cannot be " + in_quotes(text) + " in this exercise; write " + form +
                     offered_values(setting)};
 }
@@ -128,7 +128,8 @@ std::vector<std::string> sets_of(const Exercise& exercise, const Attempt& attemp
 
 std::int64_t cost_of(const Exercise& exercise, const Attempt& attempt) {
   std::int64_t cost = 0;
-  for (std::size_t i = 0; i < attempt.size(); ++i) cost += exercise.settings[i].price * read_integer(attempt[i]).value_or(0);
+  for (std::size_t i = 0; i < attempt.size(); ++i)
+    cost += exercise.settings[i].price * read_integer(attempt[i]).value_or(0);
   return cost;
 }
 

@@ -171,16 +171,16 @@ class ExerciseReader {
       setting.low = trimmed(values.text.substr(0, dots));
       setting.high = trimmed(values.text.substr(dots + 2));
     }
-    const bool is_range = read_integer(setting.high)
-                              ? read_integer(setting.low).has_value()
-                              : read_duration(setting.low) && read_duration(setting.high);
+    const bool is_range = read_integer(setting.high) ? read_integer(setting.low).has_value()
+                                                     : read_duration(setting.low) && read_duration(setting.high);
     if (setting.choices.empty() && !is_range)
       throw OutputError{"write a list of values, a map from names to values, or a range such as 1..12 or 100ms..5s"};
     if (read_integer(setting.high) ? read_integer(setting.low).value_or(0) > *read_integer(setting.high)
-                                        : read_duration(setting.low).value_or(0s) > read_duration(setting.high).value_or(0s))
+                                   : read_duration(setting.low).value_or(0s) > read_duration(setting.high).value_or(0s))
       throw OutputError{"a range begins with its lower bound; write " + setting.high + ".." + setting.low};
     for (const std::string& bound : {setting.low, setting.high})
-      if (read_duration(bound).value_or(0s) % 1ms != Duration{}) throw OutputError{"a range must have whole milliseconds"};
+      if (read_duration(bound).value_or(0s) % 1ms != Duration{})
+        throw OutputError{"a range must have whole milliseconds"};
   }
 
   // A path that ends at the name of a properties file has that name as its value.

@@ -23,15 +23,15 @@ std::string lowest_terms(const Ratio& ratio) {
 std::string comparable_scalar(const std::string& path, std::string_view text) {
   text = trimmed(text);
   if (path.ends_with(".acks") && text == "-1") return "all";
-  if (const auto number = read_decimal(text); number) return lowest_terms(to_ratio(*number));
+  if (const auto number = read_decimal(text)) return lowest_terms(to_ratio(*number));
   if (const auto factor = read_decimal(text.substr(0, text.size() - 1)); text.ends_with('x') && factor)
     return lowest_terms(to_ratio(*factor)) + "x";
-  if (const auto time = read_duration(text, true); time)
+  if (const auto time = read_duration(text, true))
     return lowest_terms({time->count(), 1'000'000}) + (path.ends_with(".ms") || *time == 0s ? "" : "ms");
-  if (const auto size = read_size(text); size) return std::to_string(*size);
-  if (const auto share = read_share(text); share) return lowest_terms(*share);
-  if (const auto rate = read_rate_value(text); rate) return lowest_terms(*rate) + "/s";
-  if (const auto bits = read_bandwidth(text); bits) return std::to_string(*bits) + "bit/s";
+  if (const auto size = read_size(text)) return std::to_string(*size);
+  if (const auto share = read_share(text)) return lowest_terms(*share);
+  if (const auto rate = read_rate_value(text)) return lowest_terms(*rate) + "/s";
+  if (const auto bits = read_bandwidth(text)) return std::to_string(*bits) + "bit/s";
   for (const std::string_view separator : {",", ".."})
     if (const std::size_t at = text.find(separator); at != std::string_view::npos)
       return comparable_scalar(path, text.substr(0, at)) + (separator == "," ? ", " : "..") +

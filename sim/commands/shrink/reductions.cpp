@@ -127,7 +127,8 @@ Edits replace_sample_files(const Node& root, const Scenario& scenario) {
     const std::vector<std::int64_t> samples =
         read_distribution(value.node->text, sizes ? Quantity::size : Quantity::offset,
                           std::filesystem::path{scenario.file}.parent_path().string())
-            .value_or(DistributionSpec{}).samples;
+            .value_or(DistributionSpec{})
+            .samples;
     if (samples.empty()) continue;
     const auto text = [&](std::int64_t sample) {
       return sizes ? std::to_string(sample) + "B" : seconds_node(Duration{sample}).text;

@@ -16,7 +16,8 @@ namespace {
 
 using ValueTexts = std::vector<std::string>;
 
-std::expected<ValueTexts, std::string> linear_range(UnitNumber low, const UnitNumber& high, std::string_view step_text) {
+std::expected<ValueTexts, std::string> linear_range(UnitNumber low, const UnitNumber& high,
+                                                    std::string_view step_text) {
   std::optional<UnitNumber> step = read_unit_number(step_text);
   if (!step || step->amount == 0 || step->kind != low.kind)
     return std::unexpected("the step must be above 0 and have a unit like the ends, as in 2s..12s step 500ms");
@@ -26,7 +27,8 @@ std::expected<ValueTexts, std::string> linear_range(UnitNumber low, const UnitNu
   return texts;
 }
 
-std::expected<ValueTexts, std::string> geometric_range(const UnitNumber& low, const UnitNumber& high, std::string_view factor_text) {
+std::expected<ValueTexts, std::string> geometric_range(const UnitNumber& low, const UnitNumber& high,
+                                                       std::string_view factor_text) {
   const std::optional<UnitNumber> factor = read_unit_number(factor_text);
   if (!factor || !factor->suffix.empty() || factor->number() < 1.001 || low.amount == 0)
     return std::unexpected("a range with a factor needs a start above 0 and a factor above 1, as in 1..64 x2");
@@ -50,13 +52,13 @@ std::expected<ValueTexts, std::string> expand_range(const std::string& piece) {
   std::optional<UnitNumber> high = read_unit_number(piece.substr(0, std::min(step, factor)).substr(dots + 2));
   if (!high || !unify_kinds(*low, *high) || low->amount > high->amount)
     return std::unexpected(in_quotes(piece) + " is not a range from a lower to a higher value, such as 1..8, " +
-                                  "2s..12s step 500ms or 1000/s..64000/s x2");
+                           "2s..12s step 500ms or 1000/s..64000/s x2");
   if (step != std::string::npos) return linear_range(*low, *high, piece.substr(step + 6));
   if (factor != std::string::npos) return geometric_range(*low, *high, piece.substr(factor + 2));
   if (low->suffix.empty() && resolution_between(*low, *high) == low->kind->per_unit)
     return linear_range(*low, *high, "1");
   return std::unexpected("the range " + in_quotes(piece) +
-                                " needs a step or a factor, as in 2s..12s step 500ms or 1s..8s x2");
+                         " needs a step or a factor, as in 2s..12s step 500ms or 1s..8s x2");
 }
 
 // The shortest form of a list item that --set reads as the same value.
@@ -81,8 +83,7 @@ std::expected<ValueTexts, std::string> value_texts(const Node& values) {
     }
   if (texts.empty() || std::find(texts.begin(), texts.end(), "") != texts.end())
     return std::unexpected("a value is missing; write a list such as [0, 5, 20] or a range such as 1..8");
-  if (texts.size() > kMaxCells)
-    return std::unexpected("a sweep can have at most 10,000 cells; use fewer values");
+  if (texts.size() > kMaxCells) return std::unexpected("a sweep can have at most 10,000 cells; use fewer values");
   return texts;
 }
 

@@ -90,7 +90,7 @@ std::expected<std::string, std::string> boundary_values(const std::string& range
 
 std::string boundary_expectation(const std::string& selection, const std::vector<ScenarioPtr>& variants) {
   const std::string text{trimmed(selection)};
-  if (const auto number = read_integer(text); number) {
+  if (const auto number = read_integer(text)) {
     const std::vector<ExpectLine>& lines = variants.front()->expect;
     if (*number < 1 || *number > std::ssize(lines))
       throw OutputError{"--of " + text + ": the list 'expect' has no such line; give the text of a condition"};

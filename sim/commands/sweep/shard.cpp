@@ -70,8 +70,7 @@ ShardId read_shard_id(const std::string& text) {
   const std::size_t slash = text.find('/');
   const auto index = read_integer(text.substr(0, slash));
   const auto count = read_integer(slash == std::string::npos ? "" : text.substr(slash + 1));
-  if (!index || !count || *index < 0 || *index >= *count ||
-      *count > std::int64_t{kMaxShards})
+  if (!index || !count || *index < 0 || *index >= *count || *count > std::int64_t{kMaxShards})
     throw OutputError{"--shard " + text + ": write I/N with I from 0 to N-1, such as 0/8; N is at most 100,000"};
   return {static_cast<std::uint64_t>(*index), static_cast<std::uint64_t>(*count)};
 }

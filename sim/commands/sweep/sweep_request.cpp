@@ -92,8 +92,7 @@ class RequestReader {
   void read_boundary_option(const std::string& option) {
     const std::string path = assigned_path(option);
     const Place place{"--boundary " + path};
-    const auto texts =
-        boundary_values(option.substr(std::min(option.size(), path.size() + 1)), request_.precision);
+    const auto texts = boundary_values(option.substr(std::min(option.size(), path.size() + 1)), request_.precision);
     if (!texts) return diagnostics_.error(place, texts.error());
     add_axis(path, scalar_node(*texts), place);
     if (!sweep_.axes.back().is_numeric())
@@ -128,8 +127,7 @@ class RequestReader {
       const auto truth = read_boolean(text);
       std::vector<std::string> values;
       for (const SweepValue& value : axis.values) {
-        if (value.text == text ||
-            (truth && read_boolean(value.text) == *truth) ||
+        if (value.text == text || (truth && read_boolean(value.text) == *truth) ||
             (quantity && value.number == quantity->number())) {
           sweep_.baseline[i] = values.size();
           return "";

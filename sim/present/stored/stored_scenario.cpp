@@ -35,8 +35,7 @@ std::optional<fs::path> directory_of_copy(const fs::path& file) {
 void use_stored_rules(const JsonValue& rules, Scenario& scenario) {
   scenario.passes_missed_harms = rules["passes_missed_harms"].text() == "true";
   const JsonValue delays = rules["replication_delay"];
-  const auto delay =
-      read_draw((delays[scenario.variant] ? delays[scenario.variant] : delays[""]).string());
+  const auto delay = read_draw((delays[scenario.variant] ? delays[scenario.variant] : delays[""]).string());
   if (!delay || delay->high > 100ms) return;
   scenario.cluster.host.replication_delay = *delay;
   scenario.cluster.host.delays_before_crash = true;

@@ -149,8 +149,7 @@ class Parser {
     // A deleted value is written as null where records are spelt out.
     if (token.text == "none" || token.text == "null") return literal(Value::none(), token.column);
     if (token.text == "_") return literal(Value::anything(), token.column);
-    if (const auto truth = read_boolean(token.text); truth)
-      return literal(Value::boolean(*truth), token.column);
+    if (const auto truth = read_boolean(token.text)) return literal(Value::boolean(*truth), token.column);
     return literal(Value::word(token.text), token.column);
   }
 

@@ -51,8 +51,7 @@ ImportedRelease oldest_release(const std::set<std::string>& names, std::vector<s
       remarks.push_back("The files name Kafka " + written + ", which the simulator does not have.");
       continue;
     }
-    if (known.empty() || *release < oldest.number)
-      oldest = {*release == kDefaultRelease ? "" : name, *release};
+    if (known.empty() || *release < oldest.number) oldest = {*release == kDefaultRelease ? "" : name, *release};
     known.insert(*release);
   }
   if (known.size() > 1) remarks.emplace_back("The brokers have different releases. The scenario has the oldest one.");

@@ -30,14 +30,15 @@ std::expected<Ratio, std::string> read_percentile(std::string_view text) {
   return share;
 }
 
-std::expected<DistributionSpec, std::string> read_empirical(std::string_view name, Quantity quantity, const std::string& folder) {
+std::expected<DistributionSpec, std::string> read_empirical(std::string_view name, Quantity quantity,
+                                                            const std::string& folder) {
   const std::string path =
       folder.empty() || name.starts_with('/') ? std::string(name) : folder + "/" + std::string(name);
   const TextFile file = read_text_file(path);
   if (file.problem) return std::unexpected(problem_text(path, *file.problem));
   if (!file.text)
     return std::unexpected("cannot read " + in_quotes(std::string_view{path}) +
-                                        "; the path is relative to the scenario");
+                           "; the path is relative to the scenario");
   auto samples = read_samples(*file.text, quantity);
   if (!samples) return std::unexpected(path + ": " + samples.error());
   DistributionSpec spec;
@@ -89,7 +90,8 @@ std::string fill(DistributionSpec& spec, const Call& call, Quantity quantity) {
 
 }  // namespace
 
-std::expected<DistributionSpec, std::string> read_distribution(std::string_view text, Quantity quantity, const std::string& folder) {
+std::expected<DistributionSpec, std::string> read_distribution(std::string_view text, Quantity quantity,
+                                                               const std::string& folder) {
   using Kind = DistributionSpec::Kind;
   const auto call = read_call(text);
   if (!call) return std::unexpected(call.error());
@@ -109,8 +111,7 @@ std::expected<DistributionSpec, std::string> read_distribution(std::string_view 
   const std::string_view name = call->name;
   if (name == "empirical") {
     if (call->arguments.size() != 1)
-      return std::unexpected(
-          "the distribution must have the form empirical(FILE.csv), with no comma in the file name");
+      return std::unexpected("the distribution must have the form empirical(FILE.csv), with no comma in the file name");
     return read_empirical(call->arguments[0], quantity, folder);
   }
   if (name == "exp") spec.kind = Kind::exponential;
@@ -119,7 +120,7 @@ std::expected<DistributionSpec, std::string> read_distribution(std::string_view 
   if (name == "pareto") spec.kind = Kind::pareto;
   if (spec.kind == Kind::constant)
     return std::unexpected("unknown distribution " + in_quotes(name) +
-                                        hint(name, {"exp", "uniform", "lognormal", "pareto", "empirical"}));
+                           hint(name, {"exp", "uniform", "lognormal", "pareto", "empirical"}));
   const std::string problem = fill(spec, *call, quantity);
   if (!problem.empty()) return std::unexpected(in_quotes(text) + ": " + problem);
   return spec;

@@ -218,8 +218,8 @@ std::expected<Decimal, std::string> read_decimal(std::string_view text) {
   return scan_decimal(text).transform_error([](const DecimalError& error) { return error.message; });
 }
 
-std::expected<std::int64_t, std::string> read_with_unit(std::string_view text, std::span<const Unit> units, std::string_view what,
-                                  std::string_view example) {
+std::expected<std::int64_t, std::string> read_with_unit(std::string_view text, std::span<const Unit> units,
+                                                        std::string_view what, std::string_view example) {
   text = trimmed(text);
   const std::size_t length = number_length(text);
   const std::string_view number = text.substr(0, length);
@@ -297,15 +297,13 @@ std::expected<std::int64_t, std::string> read_size(std::string_view text) {
 
 std::expected<std::int64_t, std::string> read_bandwidth(std::string_view text) {
   const auto value = read_with_unit(text, kBandwidths, "a bandwidth", "1Gbit/s or 50MB/s");
-  if (value && *value <= 0)
-    return std::unexpected(in_quotes(text) + ": a bandwidth must be above 0");
+  if (value && *value <= 0) return std::unexpected(in_quotes(text) + ": a bandwidth must be above 0");
   return value;
 }
 
 std::expected<std::int64_t, std::string> read_throughput(std::string_view text) {
   const auto value = read_bandwidth(text).transform([](std::int64_t bits) { return bits / 8; });
-  if (value && *value == 0)
-    return std::unexpected(in_quotes(text) + " is less than a byte per second");
+  if (value && *value == 0) return std::unexpected(in_quotes(text) + " is less than a byte per second");
   return value;
 }
 

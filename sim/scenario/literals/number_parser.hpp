@@ -32,8 +32,8 @@ std::expected<Decimal, std::string> read_decimal(std::string_view text);
 
 /// `NUMBER UNIT`, exact: an error when the result is no integer or does not fit. `what` names the kind ("a duration"),
 /// `example` shows it.
-std::expected<std::int64_t, std::string> read_with_unit(std::string_view text, std::span<const Unit> units, std::string_view what,
-                                  std::string_view example);
+std::expected<std::int64_t, std::string> read_with_unit(std::string_view text, std::span<const Unit> units,
+                                                        std::string_view what, std::string_view example);
 
 /// A whole number without leading zeros.
 std::expected<std::int64_t, std::string> read_integer(std::string_view text);

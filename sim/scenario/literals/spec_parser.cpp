@@ -85,8 +85,8 @@ std::expected<RateSpec, std::string> read_rate(std::string_view text) {
     spec.kind = name == "max" ? Kind::max : Kind::even;
     if (name == "max") return spec;
     if (name.find("..") != std::string_view::npos)
-      return std::unexpected(
-          in_quotes(text) + ": a ramp needs a duration; write rate: [{ for: 10s, rate: " + std::string(name) + " }]");
+      return std::unexpected(in_quotes(text) +
+                             ": a ramp needs a duration; write rate: [{ for: 10s, rate: " + std::string(name) + " }]");
     return with_rate(spec, name);
   }
   if (name == "poisson") {
@@ -137,7 +137,7 @@ std::expected<KeySpec, std::string> read_key_model(std::string_view text) {
   const bool two = name == "zipf" || name == "hot";
   if (!one && !two)
     return std::unexpected("unknown key model " + in_quotes(name) +
-                               hint(name, {"none", "constant", "sequence", "uniform", "zipf", "hot"}));
+                           hint(name, {"none", "constant", "sequence", "uniform", "zipf", "hot"}));
   const std::string_view form = name == "sequence"  ? "sequence(N)"
                                 : name == "uniform" ? "uniform(N)"
                                 : name == "zipf"    ? "zipf(N, S)"

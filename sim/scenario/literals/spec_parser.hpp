@@ -26,7 +26,8 @@ std::expected<Call, std::string> read_call(std::string_view text);
 
 /// A constant or `exp(..) uniform(..) lognormal(..) pareto(..) empirical(FILE.csv)`; the file is looked for in
 /// `folder`. Negative values only for Quantity::offset.
-std::expected<DistributionSpec, std::string> read_distribution(std::string_view text, Quantity quantity, const std::string& folder);
+std::expected<DistributionSpec, std::string> read_distribution(std::string_view text, Quantity quantity,
+                                                               const std::string& folder);
 
 /// A number with its unit.
 std::expected<std::int64_t, std::string> read_quantity(std::string_view text, Quantity quantity);

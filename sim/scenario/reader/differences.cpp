@@ -246,7 +246,7 @@ bool is_foreign_setting(const Node* group, std::string_view path) {
   const Node* share = group->find("share");
   const std::string_view name = parts->setting;
   return share != nullptr && read_boolean(share->text).value_or(false) ? is_refused_by_share_consumers(name)
-                                                             : name.starts_with("share.");
+                                                                       : name.starts_with("share.");
 }
 
 void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,

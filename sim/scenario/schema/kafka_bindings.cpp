@@ -60,8 +60,7 @@ ThrottledReplicas throttled_replicas(std::string_view text) {
     if (colon == std::string_view::npos) continue;
     const auto partition = read_integer(entry.substr(0, colon)), broker = read_integer(entry.substr(colon + 1));
     if (partition && broker && std::in_range<std::int32_t>(std::max(*partition, *broker)))
-      replicas.brokers[static_cast<std::int32_t>(*partition)].push_back(
-          BrokerId{static_cast<std::int32_t>(*broker)});
+      replicas.brokers[static_cast<std::int32_t>(*partition)].push_back(BrokerId{static_cast<std::int32_t>(*broker)});
   }
   return replicas;
 }

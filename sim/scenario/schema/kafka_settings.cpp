@@ -40,10 +40,8 @@ std::string check_range(const KafkaSetting& setting, std::int64_t value) {
   const auto low = read_integer(valid.substr(1, dots - 1));
   const std::string_view rest = valid.substr(dots + 4, valid.size() - dots - 5);
   const auto high = read_integer(rest.empty() ? rest : rest.substr(1));
-  if (low && value < *low)
-    return std::to_string(value) + " is below the smallest value " + std::to_string(*low);
-  if (high && value > *high)
-    return std::to_string(value) + " is above the largest value " + std::to_string(*high);
+  if (low && value < *low) return std::to_string(value) + " is below the smallest value " + std::to_string(*low);
+  if (high && value > *high) return std::to_string(value) + " is above the largest value " + std::to_string(*high);
   return {};
 }
 

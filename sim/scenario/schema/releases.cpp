@@ -93,11 +93,11 @@ std::expected<Release, std::string> read_release(std::string_view text) {
     if (numbers[2] <= last.patch_number) return exact;
     if (last.major_number > 0) return last;  // before 1.0, the third number names a feature release
     return std::unexpected(in_quotes(text) + " is not a known Kafka release; write " + std::to_string(numbers[0]) +
-                               "." + std::to_string(numbers[1]) + " for that series");
+                           "." + std::to_string(numbers[1]) + " for that series");
   }
   return std::unexpected(in_quotes(text) +
-                             " is not a Kafka release that the simulator has; write 0.10, 0.11, 1.0, 1.1, 2.0 to 2.8, "
-                             "3.0 to 3.9, or 4.0 to 4.4");
+                         " is not a Kafka release that the simulator has; write 0.10, 0.11, 1.0, 1.1, 2.0 to 2.8, "
+                         "3.0 to 3.9, or 4.0 to 4.4");
 }
 
 bool is_newer_setting(Release release, Section section, std::string_view name) {

@@ -114,7 +114,11 @@ template <class Time>
 void add_time(CLI::App& command, const char* name, Time& time, const char* text) {
   command
       .add_option_function<std::string>(
-          name, [&time](const std::string& given) { time = std::min<Duration>(read_timeout(given).value_or(Duration{}), 24h); }, text)
+          name,
+          [&time](const std::string& given) {
+            time = std::min<Duration>(read_timeout(given).value_or(Duration{}), 24h);
+          },
+          text)
       ->option_text("TIME")
       ->check(check_time);
 }

@@ -150,9 +150,7 @@ std::string kafka_value(std::string_view setting, const std::string& value) {
   const std::string unit = text.substr(digits);
   const int shift = unit == "b" ? 0 : unit == "kb" ? 10 : unit == "mb" ? 20 : unit == "gb" ? 30 : -1;
   const auto count = read_integer(text.substr(0, digits));
-  return shift >= 0 && count && *count < (std::int64_t{1} << (62 - shift))
-             ? std::to_string(*count << shift)
-             : value;
+  return shift >= 0 && count && *count < (std::int64_t{1} << (62 - shift)) ? std::to_string(*count << shift) : value;
 }
 
 bool is_deployment_property(std::string_view property) {

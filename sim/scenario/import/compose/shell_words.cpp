@@ -12,8 +12,7 @@ constexpr std::size_t kMaxWordBytes = 50'000;
 Words number_range(std::string_view first, std::string_view last) {
   const auto low = read_integer(first), high = read_integer(last);
   const bool is_padded = first.size() > 1 && first.front() == '0';
-  if (!low || !high || is_padded || *low < 0 || *high < *low || *high > kMaxRange)
-    return {{kUnknownText}};
+  if (!low || !high || is_padded || *low < 0 || *high < *low || *high > kMaxRange) return {{kUnknownText}};
   Words numbers;
   for (auto number = *low; number <= *high; ++number) numbers.push_back(std::to_string(number));
   return numbers;

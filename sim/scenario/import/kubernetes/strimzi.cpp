@@ -58,7 +58,8 @@ void read_storage(const Node* storage, const std::string& path, ImportedNode& no
     const std::string size = disk_size(volume->find(key), prefix + key, imported);
     if (!size.empty() && !node.disk_capacity.empty() && size != node.disk_capacity)
       imported.omit(prefix + key, "the volumes differ in size; the smallest size is used");
-    if (!size.empty() && (node.disk_capacity.empty() || read_size(size).value_or(0) < read_size(node.disk_capacity).value_or(0)))
+    if (!size.empty() &&
+        (node.disk_capacity.empty() || read_size(size).value_or(0) < read_size(node.disk_capacity).value_or(0)))
       node.disk_capacity = size;
     const bool is_first = volume == volumes.front();  // a scenario has the metadata log in its first directory
     list_other_keys(volume, prefix, "type id " + key + (is_first ? " kraftMetadata" : ""),
