@@ -102,9 +102,7 @@ class RingBuffer {
     while (size_ > 0) pop_back();
   }
 
-  friend bool operator==(const RingBuffer& a, const RingBuffer& b) {
-    return std::equal(a.begin(), a.end(), b.begin(), b.end());
-  }
+  friend bool operator==(const RingBuffer& a, const RingBuffer& b) { return std::ranges::equal(a, b); }
 
  private:
   void swap(RingBuffer& other) noexcept {

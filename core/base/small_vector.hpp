@@ -116,9 +116,7 @@ class SmallVector {
   }
   void clear() { truncate(0); }
 
-  friend bool operator==(const SmallVector& a, const SmallVector& b) {
-    return std::equal(a.begin(), a.end(), b.begin(), b.end());
-  }
+  friend bool operator==(const SmallVector& a, const SmallVector& b) { return std::ranges::equal(a, b); }
 
  private:
   T* inline_data() { return reinterpret_cast<T*>(inline_storage_.data()); }

@@ -50,9 +50,8 @@ bool Broker::finish_loading(Turn& turn) {
 // A KRaft broker with a few intact logs counts as recovered from its start on.
 bool Broker::has_unrecovered_logs() const {
   if (formed_ || load_time_over_ || !disk().unclean) return false;
-  return zookeeper_ || work_ || std::any_of(disk().replicas.begin(), disk().replicas.end(), [](const auto& replica) {
-           return replica.second.log.may_be_damaged();
-         });
+  return zookeeper_ || work_ ||
+         std::ranges::any_of(disk().replicas, [](const auto& replica) { return replica.second.log.may_be_damaged(); });
 }
 
 Duration Broker::closing_time() const {
@@ -69,7 +68,7 @@ PartitionWork Broker::work_for(const std::vector<MetadataRecord>& records) const
     if (change == nullptr || !seen.insert(change->partition).second) continue;
     changed.add(change->partition);
     const std::vector<BrokerId>& replicas = change->registration.replicas;
-    if (changes_in_turn() || std::find(replicas.begin(), replicas.end(), id_) == replicas.end()) continue;
+    if (changes_in_turn() || !std::ranges::contains(replicas, id_)) continue;
     hosted.add(change->partition);
     if (!disk().replicas.contains(change->partition)) created.add(change->partition);
   }

@@ -62,7 +62,7 @@ bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, T
   std::vector<TopicPartition> leaders, followers, removed, others;
   for (const TopicPartition tp : changed) {
     const PartitionRegistration& state = *image().partition(tp);
-    if (std::find(state.replicas.begin(), state.replicas.end(), id_) != state.replicas.end())
+    if (std::ranges::contains(state.replicas, id_))
       (state.leader == id_ ? leaders : followers).push_back(tp);
     else
       (leads(tp) && !equal_times ? removed : others).push_back(tp);
@@ -82,9 +82,9 @@ bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, T
   const auto takes_time = [this](TopicPartition tp) {
     return file_.rules.simplified.slow_new_replicas || disk().replicas.contains(tp);
   };
-  const bool has_leaders = std::any_of(leaders.begin(), leaders.end(), takes_time);
-  const bool has_followers = std::any_of(followers.begin(), followers.end(), takes_time);
-  const bool resigns = !removed.empty() || std::any_of(followers.begin(), followers.end(), leads);
+  const bool has_leaders = std::ranges::any_of(leaders, takes_time);
+  const bool has_followers = std::ranges::any_of(followers, takes_time);
+  const bool resigns = !removed.empty() || std::ranges::any_of(followers, leads);
   Duration time{};
   if (has_leaders || has_followers || resigns) time += draw(steps.preparation);
   if (resigns) time += draw(steps.old_leader);
@@ -100,7 +100,7 @@ bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, T
       const bool is_new = !disk().replicas.contains(tp);
       order.emplace_back(is_new, is_new ? 0 : bucket_of(tp, *catalogue_, partitions->size()), tp);
     }
-    std::sort(order.begin(), order.end());
+    std::ranges::sort(order);
     const Duration change = partitions == &leaders ? costs_.change * 3 / 2 : costs_.change;
     for (const auto& [is_new, bucket, tp] : order) {
       const bool is_slow = hosted.all() < PartitionCosts::kFirstReplicas && takes_time(tp);

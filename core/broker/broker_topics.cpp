@@ -1,7 +1,7 @@
 // What a broker does when a topic is deleted, and when a client asks for a topic that does not exist (OP-1 to OP-5).
+#include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/broker/broker.hpp"
 #include "core/protocol/topic_settings.hpp"
 
@@ -23,7 +23,7 @@ void Broker::follow_deletions(Turn& turn) {
 void Broker::create_missing_topics(const MetadataRequest& request, Turn& turn) {
   if (!request.allow_auto_topic_creation || request.all || !file_.auto_create_topics_enable) return;
   for (const TopicId topic : catalogue_->automatic_topics) {
-    if (image().topics.contains(topic) || !has_element(request.topics, topic)) continue;
+    if (image().topics.contains(topic) || !std::ranges::contains(request.topics, topic)) continue;
     CreateTopicsRequest creation;
     creation.topic = topic;
     creation.config = topic_defaults(file_);

@@ -30,7 +30,7 @@ void Broker::verify(TransactionVerifier::HeldRequest&& held, Turn& turn) {
     const auto deleted = [this](const OffsetCommitRequest::Partition& offset) {  // OP-4
       return image().incarnations.of(offset.partition.topic) > 0 && image().partition(offset.partition) == nullptr;
     };
-    if (std::any_of(commit.partitions.begin(), commit.partitions.end(), deleted))
+    if (std::ranges::any_of(commit.partitions, deleted))
       return turn.out.reply(held.from, TxnOffsetCommitResponse{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION});
     transaction.transactional_id = commit.transactional_id;
     adds_partitions = commit.adds_partitions;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/lookup.hpp"
 
@@ -48,7 +47,7 @@ void ClientMetadata::add_matching(const std::vector<TopicId>& topics) {
 
 void ClientMetadata::add_bootstrap_servers() {
   for (const NodeId node : bootstrap_)
-    if (!has_element(nodes_, node)) nodes_.push_back(node);
+    if (!std::ranges::contains(nodes_, node)) nodes_.push_back(node);
 }
 
 void ClientMetadata::want_racks() {
@@ -60,7 +59,8 @@ void ClientMetadata::want_racks() {
 
 bool ClientMetadata::online(TopicPartition tp, BrokerId replica) const {
   const auto replicas = online_.find(tp);
-  return has_element(nodes_, replica) && replicas != online_.end() && has_element(replicas->second, replica);
+  return std::ranges::contains(nodes_, replica) && replicas != online_.end() &&
+         std::ranges::contains(replicas->second, replica);
 }
 
 std::vector<std::vector<std::string>> ClientMetadata::racks(TopicId topic) const {
@@ -175,7 +175,7 @@ bool ClientMetadata::keep_shared(const MetadataResponse& response) {
 void ClientMetadata::copy_shared() {
   if (!shared_) return;
   for (const MetadataResponse::Partition& entry : *shared_)
-    if (has_element(topics_, entry.partition.topic))
+    if (std::ranges::contains(topics_, entry.partition.topic))
       leaders_.emplace(entry.partition, Leader{entry.leader, entry.leader_epoch});
   shared_.reset();
 }
@@ -190,7 +190,7 @@ void ClientMetadata::forget_topic(TopicId topic, Turn& turn) {
 }
 
 ErrorCode ClientMetadata::take_error(TopicId topic) {
-  const bool denied = unauthorized_ && (!topic.known() || has_element(*unauthorized_, topic));
+  const bool denied = unauthorized_ && (!topic.known() || std::ranges::contains(*unauthorized_, topic));
   unauthorized_.reset();
   if (error_ != ErrorCode::NONE) return std::exchange(error_, ErrorCode::NONE);
   return denied ? ErrorCode::TOPIC_AUTHORIZATION_FAILED : ErrorCode::NONE;
@@ -221,7 +221,7 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
   bool is_missing = false;
   for (const TopicId topic : response.unknown) {
     partition_counts_.erase(topic);
-    if (has_element(topics_, topic)) is_missing = true;
+    if (std::ranges::contains(topics_, topic)) is_missing = true;
   }
   unauthorized_ = response.unauthorized;
   if (unauthorized_)
@@ -236,10 +236,10 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
         partition_counts_.erase(topic);
   for (const MetadataResponse::Partition& partition : partitions) {
     const TopicPartition tp = partition.partition;
-    if (!has_element(topics_, tp.topic)) continue;
+    if (!std::ranges::contains(topics_, tp.topic)) continue;
     std::int32_t& count = partition_counts_[tp.topic];
     count = std::max(count, tp.partition + 1);
-    const bool reachable = partition.leader.known() && has_element(nodes_, partition.leader);
+    const bool reachable = partition.leader.known() && std::ranges::contains(nodes_, partition.leader);
     const Leader seen{reachable ? partition.leader : BrokerId{},
                       config_.rules.clients_use_leader_epochs ? partition.leader_epoch : LeaderEpoch{}};
     if (learn(tp, seen, turn)) no_progress_ = 0;
@@ -266,7 +266,7 @@ void ClientMetadata::on_failure(Turn& turn) {
 bool ClientMetadata::apply_hint(TopicPartition tp, const CurrentLeader& hint, Turn& turn) {
   if (!config_.rules.leader_hints || !hint.leader_id.known() || !hint.leader_epoch.known()) return false;
   if (!knows(tp.topic) || hint.leader_epoch <= leader(tp).epoch) return false;
-  if (!has_element(nodes_, hint.leader_id))
+  if (!std::ranges::contains(nodes_, hint.leader_id))
     nodes_.insert(std::upper_bound(nodes_.begin(), nodes_.end(), hint.leader_id), hint.leader_id);
   if (learn(tp, Leader{hint.leader_id, hint.leader_epoch}, turn)) no_progress_ = 0;
   ++version_;

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/controller/admin_changes.hpp"
 #include "core/controller/controller.hpp"
@@ -41,8 +40,8 @@ ErrorCode add_partitions(const MetadataImage& image, TopicId topic, std::int32_t
                          ErrorCode otherwise, Write& write) {
   const std::vector<BrokerId> active = active_brokers(image);
   for (std::vector<BrokerId>& replicas : assignments) {
-    const bool somebody =
-        std::any_of(replicas.begin(), replicas.end(), [&](BrokerId replica) { return has_element(active, replica); });
+    const bool somebody = std::any_of(replicas.begin(), replicas.end(),
+                                      [&](BrokerId replica) { return std::ranges::contains(active, replica); });
     if (!somebody) return otherwise;
     write.push_back({PartitionRecord{{topic, first++}, new_partition(std::move(replicas), active)}});
   }

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
-
 namespace kafkasim::core {
 
 namespace {
@@ -21,7 +19,7 @@ bool well_formed(const std::vector<BrokerId>& isr, const std::vector<BrokerId>& 
   std::vector<BrokerId> sorted = isr;
   std::sort(sorted.begin(), sorted.end());
   if (std::adjacent_find(sorted.begin(), sorted.end()) != sorted.end()) return false;
-  return std::all_of(isr.begin(), isr.end(), [&](BrokerId broker) { return has_element(replicas, broker); });
+  return std::all_of(isr.begin(), isr.end(), [&](BrokerId broker) { return std::ranges::contains(replicas, broker); });
 }
 
 /// Active, and of the incarnation the leader fetched from (unknown epoch: not asked; KIP-841, KIP-903).
@@ -47,7 +45,7 @@ ErrorCode validate_alter_partition(const MetadataImage& image, BrokerId sender,
   if (proposal.partition_epoch < current->partition_epoch) return ErrorCode::INVALID_UPDATE_VERSION;
   const std::vector<BrokerId> isr = brokers_of(proposal.new_isr);
   if (!well_formed(isr, current->replicas)) return ErrorCode::INVALID_REQUEST;
-  if (!has_element(isr, current->leader)) return ErrorCode::INVALID_REQUEST;
+  if (!std::ranges::contains(isr, current->leader)) return ErrorCode::INVALID_REQUEST;
   if (proposal.recovering && isr.size() > 1) return ErrorCode::INVALID_REQUEST;
   if (proposal.recovering && !current->recovering) return ErrorCode::INVALID_REQUEST;
   for (const auto& member : proposal.new_isr)

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
 
@@ -41,7 +40,8 @@ class ChangeBuilder {
 
   /// R3.21: in the ISR, or in the ELR when the ISR is empty.
   bool valid(BrokerId broker) const {
-    const bool safe = has_element(targets_.isr, broker) || (targets_.isr.empty() && has_element(elr_, broker));
+    const bool safe =
+        std::ranges::contains(targets_.isr, broker) || (targets_.isr.empty() && std::ranges::contains(elr_, broker));
     return safe && acceptable(broker);
   }
 
@@ -49,13 +49,13 @@ class ChangeBuilder {
   void complete_reassignment() {
     const Reassignment& moving = targets_.reassignment;
     if (moving.adding.empty() && moving.removing.empty()) return;
-    const auto stays = [&](BrokerId broker) { return !has_element(moving.removing, broker); };
+    const auto stays = [&](BrokerId broker) { return !std::ranges::contains(moving.removing, broker); };
     std::vector<BrokerId> replicas;
     std::vector<BrokerId> isr;
     std::copy_if(targets_.replicas.begin(), targets_.replicas.end(), std::back_inserter(replicas), stays);
     std::copy_if(targets_.isr.begin(), targets_.isr.end(), std::back_inserter(isr), stays);
     if (replicas.empty() || isr.empty()) return;
-    const auto in_isr = [&](BrokerId broker) { return has_element(isr, broker); };
+    const auto in_isr = [&](BrokerId broker) { return std::ranges::contains(isr, broker); };
     const ReassignmentEnd end = question_.rules.reassignment_end;
     const bool shrinks = moving.adding.size() < moving.removing.size();
     const bool needs_all = end == ReassignmentEnd::all || (end == ReassignmentEnd::added_unless_shrinks && shrinks);
@@ -73,9 +73,9 @@ class ChangeBuilder {
       return;
     }
     for (const BrokerId broker : current_.isr)
-      if (!has_element(elr_, broker)) elr_.push_back(broker);
+      if (!std::ranges::contains(elr_, broker)) elr_.push_back(broker);
     std::erase_if(elr_, [&](BrokerId broker) {
-      return has_element(targets_.isr, broker) || has_element(question_.unclean_shutdown, broker);
+      return std::ranges::contains(targets_.isr, broker) || std::ranges::contains(question_.unclean_shutdown, broker);
     });
     // In the order of Kafka's hash set, which has 16 buckets: another order alone is a change, too.
     stable_order(elr_, [](BrokerId a, BrokerId b) { return a.value() % 16 < b.value() % 16; });
@@ -113,7 +113,7 @@ class ChangeBuilder {
     leader_ = elected.leader;
     leader_written_ = true;
     unclean_ = elected.unclean;
-    if (unclean_ || has_element(elr_, elected.leader)) {  // it is the whole ISR (R3.23)
+    if (unclean_ || std::ranges::contains(elr_, elected.leader)) {  // it is the whole ISR (R3.23)
       targets_.isr = {elected.leader};
       elr_ = without(elr_, elected.leader);
     }
@@ -121,13 +121,13 @@ class ChangeBuilder {
 
   void bump_for_removed_replica() {
     for (const BrokerId broker : current_.replicas)
-      if (!has_element(targets_.replicas, broker)) leader_written_ = true;
+      if (!std::ranges::contains(targets_.replicas, broker)) leader_written_ = true;
   }
 
   void bump_for_isr_shrink() {
     if (!question_.rules.bump_leader_epoch_on_isr_shrink || !isr_written()) return;
     for (const BrokerId broker : current_.isr)
-      if (!has_element(targets_.isr, broker)) leader_written_ = true;
+      if (!std::ranges::contains(targets_.isr, broker)) leader_written_ = true;
   }
 
   /// Without ELR the last member never leaves (R3.24).

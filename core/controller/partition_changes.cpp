@@ -4,7 +4,6 @@
 #include <optional>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 
 namespace kafkasim::core {
@@ -59,7 +58,8 @@ void decide_all(const MetadataImage& image, const Membership& change, const Elec
     auto decision = decide_partition(partition, std::move(targets), question);
     if (!decision) continue;
     if (decision->after.leader.known())
-      INVARIANT(has_element(decision->after.isr, decision->after.leader), "a leader is in its ISR (LeaderInIsr)");
+      INVARIANT(std::ranges::contains(decision->after.isr, decision->after.leader),
+                "a leader is in its ISR (LeaderInIsr)");
     const Clean clean = decision->unclean ? Clean::no : Clean::yes;
     write.push_back({PartitionRecord{tp, std::move(decision->after)}, clean});
     ++decided;
@@ -84,8 +84,9 @@ void change_registration(const MetadataImage& image, BrokerId id, bool fenced, b
 }
 
 auto in_isr(BrokerId broker) {
-  return
-      [broker](TopicPartition, const PartitionRegistration& partition) { return has_element(partition.isr, broker); };
+  return [broker](TopicPartition, const PartitionRegistration& partition) {
+    return std::ranges::contains(partition.isr, broker);
+  };
 }
 
 }  // namespace
@@ -108,7 +109,7 @@ void add_offline_replicas(const MetadataImage& image, BrokerId broker, const std
   const BrokerRegistration& now = image.brokers.at(broker);
   write.push_back({BrokerRegistrationChangeRecord{broker, now.epoch, now.fenced, now.in_controlled_shutdown, offline}});
   const auto hit = [&](TopicPartition tp, const PartitionRegistration& partition) {
-    return has_element(partition.isr, broker) && std::binary_search(offline.begin(), offline.end(), tp);
+    return std::ranges::contains(partition.isr, broker) && std::binary_search(offline.begin(), offline.end(), tp);
   };
   update_partitions(image, {.removed = broker, .added = {}, .unclean_shutdown = {}}, rules, hit, write);
 }
@@ -128,7 +129,7 @@ void add_previous_incarnation_end(const MetadataImage& image, BrokerId broker, b
   const Membership change{.removed = {}, .added = {}, .unclean_shutdown = broker};
   update_partitions(image, change, rules, in_isr(broker), write);
   const auto in_elr = [broker](TopicPartition, const PartitionRegistration& partition) {
-    return has_element(partition.elr, broker);
+    return std::ranges::contains(partition.elr, broker);
   };
   update_partitions(image, change, rules, in_elr, write);
 }

@@ -4,7 +4,6 @@
 #include <map>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/controller/election.hpp"
 
@@ -146,7 +145,7 @@ PartitionRegistration new_partition(std::vector<BrokerId> replicas, std::span<co
   INVARIANT(!replicas.empty(), "a partition has replicas");
   PartitionRegistration partition;
   std::copy_if(replicas.begin(), replicas.end(), std::back_inserter(partition.isr),
-               [&](BrokerId broker) { return has_element(active, broker); });
+               [&](BrokerId broker) { return std::ranges::contains(active, broker); });
   INVARIANT(!partition.isr.empty(), "a topic is created on at least one active broker");
   partition.leader = partition.isr.front();
   partition.replicas = std::move(replicas);

@@ -4,24 +4,22 @@
 #include <optional>
 #include <utility>
 
-#include "core/base/has_element.hpp"
-
 namespace kafkasim::core {
 
 namespace {
 
 std::vector<BrokerId> only_in(const std::vector<BrokerId>& from, const std::vector<BrokerId>& others) {
   std::vector<BrokerId> rest;
-  std::copy_if(from.begin(), from.end(), std::back_inserter(rest),
-               [&others](BrokerId id) { return !has_element(others, id); });
+  std::ranges::copy_if(from, std::back_inserter(rest),
+                       [&others](BrokerId id) { return !std::ranges::contains(others, id); });
   return rest;
 }
 
 /// A valid replica list is not empty, has no duplicates and names only registered brokers.
 bool well_formed(const MetadataImage& image, std::vector<BrokerId> replicas) {
-  std::sort(replicas.begin(), replicas.end());
-  return !replicas.empty() && std::adjacent_find(replicas.begin(), replicas.end()) == replicas.end() &&
-         std::all_of(replicas.begin(), replicas.end(), [&](BrokerId id) { return image.broker(id) != nullptr; });
+  std::ranges::sort(replicas);
+  return !replicas.empty() && std::ranges::adjacent_find(replicas) == replicas.end() &&
+         std::ranges::all_of(replicas, [&](BrokerId id) { return image.broker(id) != nullptr; });
 }
 
 /// The target replicas come first, in the requested order. The replicas to remove follow until the reassignment
@@ -30,10 +28,10 @@ PartitionTargets reassigned(const PartitionRegistration& current, const std::vec
   PartitionTargets targets = PartitionTargets::unchanged(current);
   std::vector<BrokerId> adding = only_in(replicas, current.replicas);
   std::vector<BrokerId> removing = only_in(current.replicas, replicas);
-  std::sort(adding.begin(), adding.end());
-  std::sort(removing.begin(), removing.end());
+  std::ranges::sort(adding);
+  std::ranges::sort(removing);
   targets.replicas = replicas;
-  targets.replicas.insert(targets.replicas.end(), removing.begin(), removing.end());
+  targets.replicas.append_range(removing);
   // A request that adds or removes no replica keeps that part of a reassignment in progress.
   if (!adding.empty()) targets.reassignment.adding = std::move(adding);
   if (!removing.empty()) targets.reassignment.removing = std::move(removing);

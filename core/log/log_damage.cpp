@@ -28,7 +28,7 @@ void Log::add_defect(LogDefect::Kind kind, Offset offset, std::int64_t bytes) {
   const auto precedes = [&](const LogDefect& other) {
     return other.offset < offset || (other.offset == offset && other.kind != LogDefect::Kind::flipped);
   };
-  list.insert(std::partition_point(list.begin(), list.end(), precedes), {kind, segment_base(offset), offset, bytes});
+  list.insert(std::ranges::partition_point(list, precedes), {kind, segment_base(offset), offset, bytes});
   set_defects(std::move(list));
 }
 
@@ -102,7 +102,7 @@ bool Log::truncate_at_defect(Offset recovery_point) {
 bool Log::fails_clean_load() const {
   const Segment& active = segments_.back();
   const LogDefects list = defects();
-  return std::any_of(list.begin(), list.end(), [&](const LogDefect& defect) {
+  return std::ranges::any_of(list, [&](const LogDefect& defect) {
     if (defect.kind == LogDefect::Kind::flipped || defect.segment != active.base) return false;
     const std::int64_t following = end_position_ - position_at(defect.offset);
     if (following == 0) return defect.kind == LogDefect::Kind::zeros && defect.bytes > kIgnoredTailBytes;

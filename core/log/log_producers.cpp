@@ -57,8 +57,7 @@ void Log::recover_producers(Offset recovery_point) {
 void Log::load_producers(bool clean) {
   producers_.restart();
   producers_.remove_stray_snapshots(segments_.back().base, [this](Offset offset) {
-    return std::any_of(segments_.begin(), segments_.end(),
-                       [&](const Segment& segment) { return segment.base == offset; });
+    return std::ranges::any_of(segments_, [&](const Segment& segment) { return segment.base == offset; });
   });
   if (!clean || !producers_.snapshots().empty()) return rebuild_producers(log_end_);
   // A clean shutdown writes a snapshot if there is producer state, so this log has none.

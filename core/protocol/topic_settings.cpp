@@ -1,6 +1,7 @@
 #include "core/protocol/topic_settings.hpp"
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
+
 #include "core/base/invariant.hpp"
 #include "core/protocol/settings/kafka_setting.hpp"
 
@@ -23,7 +24,7 @@ void copy_topic_settings(TopicConfig& to, const TopicConfig& from, std::uint32_t
 bool ThrottledReplicas::contains(std::int32_t partition, BrokerId broker) const {
   if (all) return true;
   const auto listed = brokers.find(partition);
-  return listed != brokers.end() && has_element(listed->second, broker);
+  return listed != brokers.end() && std::ranges::contains(listed->second, broker);
 }
 
 std::uint32_t own_bit(std::string_view setting) {

@@ -113,9 +113,8 @@ std::vector<WorkerId> RabbitQueue::time_out(Instant now) {
   if (next_timeout() > now) return cancelled;
   for (const auto& [subscription, worker] : subscriptions_) {
     Consumer& consumer = consumers_.at(worker);
-    const auto overdue = std::find_if(consumer.unacked.begin(), consumer.unacked.end(), [&](const Unacked& held) {
-      return later(held.since, settings_.consumer_timeout) > now;
-    });
+    const auto overdue = std::ranges::find_if(
+        consumer.unacked, [&](const Unacked& held) { return later(held.since, settings_.consumer_timeout) > now; });
     if (overdue == consumer.unacked.begin()) continue;
     for (auto held = consumer.unacked.begin(); held != overdue; ++held) requeue(held->stored, false);
     change_consumer(consumer, [&] {
@@ -160,8 +159,8 @@ RabbitQueue::Consumer* RabbitQueue::next_consumer() {
 std::optional<RabbitQueue::Stored> RabbitQueue::take_from(WorkerId worker, std::int64_t tag) {
   Consumer* const owner = find(worker);
   if (owner == nullptr) return std::nullopt;
-  const auto held = std::find_if(owner->unacked.begin(), owner->unacked.end(),
-                                 [tag](const Unacked& candidate) { return candidate.stored.tag == tag; });
+  const auto held =
+      std::ranges::find_if(owner->unacked, [tag](const Unacked& candidate) { return candidate.stored.tag == tag; });
   if (held == owner->unacked.end()) return std::nullopt;
   std::optional<Stored> stored{held->stored};
   change_consumer(*owner, [&] {

@@ -79,8 +79,7 @@ bool SqsQueue::change_visibility(std::int64_t handle, Duration timeout, Instant 
 std::int64_t SqsQueue::stored(Instant now) const {
   auto count = static_cast<std::int64_t>(visible_.size());
   for (auto next = visible_.begin(); next != visible_.end() && too_old(next->second, now); ++next) --count;
-  return count + std::count_if(in_flight_.begin(), in_flight_.end(),
-                               [&](const auto& entry) { return !too_old(entry.second, now); });
+  return count + std::ranges::count_if(in_flight_, [&](const auto& entry) { return !too_old(entry.second, now); });
 }
 
 template <class Change>

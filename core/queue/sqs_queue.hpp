@@ -73,8 +73,7 @@ class SqsQueue {
   std::int64_t stored(Instant now) const;
   /// The number of messages whose visibility timeout has not expired yet.
   std::int64_t hidden(Instant now) const {
-    return std::count_if(in_flight_.begin(), in_flight_.end(),
-                         [now](const auto& entry) { return entry.second.visible > now; });
+    return std::ranges::count_if(in_flight_, [now](const auto& entry) { return entry.second.visible > now; });
   }
   const std::vector<Message>& dead_letters() const { return dead_letters_; }
 

@@ -27,7 +27,7 @@ Duration election_backoff(std::int32_t elections, Duration limit, Turn& turn) {
 
 /// R3.6: the first successor starts an election at once. The delays of the others double from one to the next.
 Duration successor_delay(const std::vector<NodeId>& successors, NodeId voter, Duration limit) {
-  const std::int64_t position = std::find(successors.begin(), successors.end(), voter) - successors.begin();
+  const std::int64_t position = std::ranges::find(successors, voter) - successors.begin();
   return position == 0 ? Duration::zero() : limit / (std::int64_t{1} << (std::ssize(successors) - position));
 }
 
@@ -192,7 +192,7 @@ void Voter::count_vote(Peer& peer, const VoteResponse& response, Turn& turn) {
   peer.answer = response.vote_granted ? Answer::accepted : Answer::refused;
   split_ = split_ || response.voted_for_another;
   const auto count = [this](Answer answer) {
-    return std::count_if(peers_.begin(), peers_.end(), [answer](const Peer& other) { return other.answer == answer; });
+    return std::ranges::count_if(peers_, [answer](const Peer& other) { return other.answer == answer; });
   };
   const std::int64_t possible = 1 + std::ssize(peers_) - count(Answer::refused);
   if (1 + count(Answer::accepted) < majority()) {
@@ -225,7 +225,7 @@ std::vector<NodeId> Voter::successors() const {
   std::vector<std::pair<std::int64_t, NodeId>> order;
   order.reserve(peers_.size());
   for (const Peer& peer : peers_) order.emplace_back(-peer.log_end, peer.id);
-  std::sort(order.begin(), order.end());
+  std::ranges::sort(order);
   std::vector<NodeId> ids;
   ids.reserve(order.size());
   for (const auto& entry : order) ids.push_back(entry.second);

@@ -12,8 +12,8 @@ ReplicatedLog::ReplicatedLog(SharedValue<MetadataImage> snapshot, std::vector<Qu
     : snapshot_{std::move(snapshot)}, entries_{std::move(entries)} {}
 
 LogPosition ReplicatedLog::end_of_epoch(std::int32_t epoch) const {
-  const auto after = std::partition_point(entries_.begin(), entries_.end(),
-                                          [epoch](const QuorumEntry& entry) { return entry.epoch <= epoch; });
+  const auto after =
+      std::ranges::partition_point(entries_, [epoch](const QuorumEntry& entry) { return entry.epoch <= epoch; });
   return {after == entries_.begin() ? kFirstQuorumEpoch : std::prev(after)->epoch,
           start() + (after - entries_.begin())};
 }
@@ -21,7 +21,7 @@ LogPosition ReplicatedLog::end_of_epoch(std::int32_t epoch) const {
 std::vector<LogPosition> ReplicatedLog::epochs() const {
   std::vector<LogPosition> ends{position()};
   while (ends.back().epoch > kFirstQuorumEpoch) ends.push_back(end_of_epoch(ends.back().epoch - 1));
-  std::reverse(ends.begin(), ends.end());
+  std::ranges::reverse(ends);
   return ends;
 }
 

@@ -62,7 +62,7 @@ void Voter::record_fetch(Peer& peer, std::int64_t offset, Turn& turn) {
   if (offset <= high_watermark_) return;
   std::vector<std::int64_t> ends{log_.end()};
   for (const Peer& other : peers_) ends.push_back(other.log_end);
-  std::sort(ends.begin(), ends.end(), std::greater{});
+  std::ranges::sort(ends, std::greater{});
   const std::int64_t replicated = ends[static_cast<std::size_t>(majority() - 1)];
   if (replicated <= std::max(high_watermark_, epoch_start_)) return;
   high_watermark_ = replicated;
@@ -72,8 +72,7 @@ void Voter::record_fetch(Peer& peer, std::int64_t offset, Turn& turn) {
 /// R3.6: the leader's deadline starts again when a majority has fetched.
 void Voter::count_for_check_quorum(Peer& peer, Instant now) {
   peer.fetched = true;
-  if (1 + std::count_if(peers_.begin(), peers_.end(), [](const Peer& other) { return other.fetched; }) < majority())
-    return;
+  if (1 + std::ranges::count_if(peers_, [](const Peer& other) { return other.fetched; }) < majority()) return;
   for (Peer& other : peers_) other.fetched = false;
   deadline_ = check_quorum_deadline(now);
 }
@@ -88,7 +87,7 @@ MetadataFetchResponse Voter::fetch_response(const MetadataFetchRequest& request)
   response.base_offset = request.fetch_offset;
   if (request.voter) {
     const std::span<const QuorumEntry> entries = log_.read(request.fetch_offset, log_.end());
-    response.entries.assign(entries.begin(), entries.end());
+    response.entries.assign_range(entries);
   } else if (!leads()) {
     response.high_watermark = log_.end();
   } else if (request.fetch_offset < high_watermark_) {

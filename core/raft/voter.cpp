@@ -220,7 +220,7 @@ void Voter::back_off(Peer& peer, Turn& turn) {
 void Voter::write_disk(Instant now) { disk_busy_until_ = later(std::max(now, disk_busy_until_), settings_.flush_time); }
 
 Voter::Peer& Voter::peer_with(NodeId id) {
-  const auto found = std::find_if(peers_.begin(), peers_.end(), [id](const Peer& peer) { return peer.id == id; });
+  const auto found = std::ranges::find_if(peers_, [id](const Peer& peer) { return peer.id == id; });
   INVARIANT(found != peers_.end(), "the set of voters is fixed");
   return *found;
 }

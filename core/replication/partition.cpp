@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 
 namespace kafkasim::core {
@@ -15,7 +14,7 @@ Partition::Partition(TopicPartition tp, BrokerId self, Log log, Offset checkpoin
 
 MetadataChange Partition::apply(const PartitionRegistration& registration, const ReplicaSettings& settings,
                                 const View& view) {
-  INVARIANT(has_element(registration.replicas, self_), "metadata comes to the replicas of a partition");
+  INVARIANT(std::ranges::contains(registration.replicas, self_), "metadata comes to the replicas of a partition");
   MetadataChange change;
   if (registration.partition_epoch < partition_epoch_) {
     change.ignored = true;
@@ -46,7 +45,7 @@ void Partition::configure(const ReplicaSettings& settings) {
 }
 
 void Partition::lead(const PartitionRegistration& registration, MetadataChange& change, const View& view) {
-  INVARIANT(has_element(registration.isr, self_), "the leader is in the ISR");
+  INVARIANT(std::ranges::contains(registration.isr, self_), "the leader is in the ISR");
   change.became_leader = role_ != Role::leader;
   if (change.became_leader) INVARIANT(change.leader_epoch_grew, "leadership begins with an epoch");
   role_ = Role::leader;
@@ -76,7 +75,7 @@ void Partition::follow(MetadataChange& change) {
 
 void Partition::assign_followers() {
   for (auto at = followers_.begin(); at != followers_.end();)
-    at = has_element(replicas_, at->first) ? std::next(at) : followers_.erase(at);
+    at = std::ranges::contains(replicas_, at->first) ? std::next(at) : followers_.erase(at);
   for (const BrokerId replica : replicas_)
     if (replica != self_) followers_.try_emplace(replica);
 }
@@ -84,7 +83,7 @@ void Partition::assign_followers() {
 // R2.29: a new leader knows nothing of its followers; a re-elected one keeps where they are.
 void Partition::reset_followers(bool new_leader, Instant now) {
   for (auto& [replica, follower] : followers_) {
-    const Instant known = has_element(isr_, replica) ? now : kLongAgo;
+    const Instant known = std::ranges::contains(isr_, replica) ? now : kLongAgo;
     if (new_leader) {
       follower = FollowerState{};
       follower.last_fetch_leader_log_end = Offset{};
@@ -106,8 +105,8 @@ const std::vector<BrokerId>& Partition::maximal_isr() const {
 }
 
 bool Partition::in_maximal_isr(BrokerId replica) const {
-  if (has_element(isr_, replica)) return true;
-  return pending_ && pending_->kind == PendingIsr::Kind::expand && has_element(pending_->isr, replica);
+  if (std::ranges::contains(isr_, replica)) return true;
+  return pending_ && pending_->kind == PendingIsr::Kind::expand && std::ranges::contains(pending_->isr, replica);
 }
 
 // R2.27. Followers outside the ISR hold the high watermark back too while they could join it.

@@ -16,9 +16,8 @@ using GroupChangeReason = ShareGroupChanged::Reason;
 void move_to_target(ShareMember& member, std::int32_t assignment_epoch) {
   if (member.epoch != assignment_epoch) member.previous_epoch = std::exchange(member.epoch, assignment_epoch);
   member.assignment = member.target;
-  std::erase_if(member.assignment, [&](TopicPartition tp) {
-    return !std::binary_search(member.subscription.begin(), member.subscription.end(), tp.topic);
-  });
+  std::erase_if(member.assignment,
+                [&](TopicPartition tp) { return !std::ranges::binary_search(member.subscription, tp.topic); });
 }
 
 }  // namespace

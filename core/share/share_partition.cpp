@@ -111,7 +111,7 @@ SharePartition::Change SharePartition::release(const std::string& member_id, Sha
 SharePartition::Change SharePartition::expire_locks(Turn& turn) {
   std::vector<Offset> expired;
   for (auto at = locks_.begin(); at != locks_.end() && at->first <= turn.now; ++at) expired.push_back(at->second);
-  std::sort(expired.begin(), expired.end());
+  std::ranges::sort(expired);
   std::vector<ShareStateBatch> changed;
   for (const Offset first : expired) {
     Range& range = ranges_.at(first);

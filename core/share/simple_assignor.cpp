@@ -42,9 +42,9 @@ class Distribution {
   };
 
   void keep(std::size_t member, const std::vector<TopicPartition>& previous, std::size_t quota) {
-    auto kept = std::lower_bound(previous.begin(), previous.end(), partitions_.front());
+    auto kept = std::ranges::lower_bound(previous, partitions_.front());
     for (; quota > 0 && kept != previous.end() && *kept <= partitions_.back(); ++kept) {
-      const auto found = std::lower_bound(partitions_.begin(), partitions_.end(), *kept);
+      const auto found = std::ranges::lower_bound(partitions_, *kept);
       std::vector<std::size_t>& owners = owners_[static_cast<std::size_t>(found - partitions_.begin())];
       if (*found != *kept || owners.size() == sharing_) continue;
       owners.push_back(member);
@@ -58,7 +58,7 @@ class Distribution {
     for (std::size_t turns = unfilled_.size(); turns > 0 && owners.size() < sharing_; --turns) {
       Unfilled next = unfilled_.front();
       unfilled_.pop_front();
-      if (std::find(owners.begin(), owners.end(), next.member) == owners.end()) {
+      if (!std::ranges::contains(owners, next.member)) {
         owners.push_back(next.member);
         --next.missing;
       }

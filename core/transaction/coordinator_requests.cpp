@@ -20,8 +20,8 @@ void set_all_errors(AddPartitionsToTxnResponse::Transaction& result, const std::
 }
 
 std::vector<TopicPartition> ascending(std::vector<TopicPartition> partitions) {
-  std::sort(partitions.begin(), partitions.end());
-  partitions.erase(std::unique(partitions.begin(), partitions.end()), partitions.end());
+  std::ranges::sort(partitions);
+  partitions.erase(std::ranges::unique(partitions).begin(), partitions.end());
   return partitions;
 }
 
@@ -108,7 +108,7 @@ void TransactionCoordinator::on_add_partitions(RequestToken from, const AddParti
     // respond_for_transaction() erases the request with its last transaction, so it is looked up each time.
     auto& result = pending_adds_.at(number).response.transactions[index];
     const auto unknown = [&](TopicPartition tp) { return image.partition(tp) == nullptr; };
-    if (std::any_of(transaction.partitions.begin(), transaction.partitions.end(), unknown)) {
+    if (std::ranges::any_of(transaction.partitions, unknown)) {
       for (const TopicPartition tp : transaction.partitions)
         result.partitions.push_back(
             {tp, unknown(tp) ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::OPERATION_NOT_ATTEMPTED});
@@ -152,8 +152,7 @@ TransactionCoordinator::ImmediateResult TransactionCoordinator::add(Transactiona
   if (current.producer_epoch != producer.epoch) return ErrorCode::PRODUCER_FENCED;
   if (is_prepared(metadata)) return ErrorCode::CONCURRENT_TRANSACTIONS;
   partitions = ascending(std::move(partitions));
-  const bool all_added =
-      std::includes(current.partitions.begin(), current.partitions.end(), partitions.begin(), partitions.end());
+  const bool all_added = std::ranges::includes(current.partitions, partitions);
   if (current.state == TransactionState::ongoing && all_added) return ErrorCode::NONE;
   TransactionWrite transition;
   transition.reply = reply;
@@ -178,7 +177,7 @@ void TransactionCoordinator::verify(const AddPartitionsToTxnRequest::Transaction
     } else {
       const std::vector<TopicPartition>& added = found->second.current().partitions;
       for (const TopicPartition tp : transaction.partitions) {
-        const bool is_added = std::binary_search(added.begin(), added.end(), tp);
+        const bool is_added = std::ranges::binary_search(added, tp);
         result.partitions.push_back({tp, is_added ? ErrorCode::NONE : ErrorCode::TRANSACTION_ABORTABLE});
       }
       return;

@@ -42,8 +42,8 @@ void TransactionCoordinator::write(const Route& target, TransactionWrite&& trans
 
 void TransactionCoordinator::on_write_done(std::uint64_t token, ErrorCode error, Turn& turn) {
   for (auto& [partition, shard] : shards_) {
-    const auto found = std::find_if(shard.writes.begin(), shard.writes.end(),
-                                    [token](const TransactionWrite& pending) { return pending.token == token; });
+    const auto found =
+        std::ranges::find_if(shard.writes, [token](const TransactionWrite& pending) { return pending.token == token; });
     if (found == shard.writes.end()) continue;
     const TransactionWrite transition = std::move(*found);
     shard.writes.erase(found);

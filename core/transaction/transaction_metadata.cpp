@@ -95,8 +95,7 @@ TransactionRecord TransactionMetadata::prepare_partitions(const std::vector<Topi
   TransactionRecord record = prepare(TransactionState::ongoing);
   if (current_.state != TransactionState::ongoing) record.started = now;
   record.partitions.clear();
-  std::set_union(current_.partitions.begin(), current_.partitions.end(), partitions.begin(), partitions.end(),
-                 std::back_inserter(record.partitions));
+  std::ranges::set_union(current_.partitions, partitions, std::back_inserter(record.partitions));
   record.updated = now;
   record.client_version = version;
   return record;
@@ -153,7 +152,7 @@ void TransactionMetadata::complete_transition(TransactionRecord next) {
 void TransactionMetadata::remove(TopicPartition partition) {
   INVARIANT(current_.state == TransactionState::prepare_commit || current_.state == TransactionState::prepare_abort,
             "markers are written between the decision and the end");
-  const auto found = std::lower_bound(current_.partitions.begin(), current_.partitions.end(), partition);
+  const auto found = std::ranges::lower_bound(current_.partitions, partition);
   if (found != current_.partitions.end() && *found == partition) current_.partitions.erase(found);
 }
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 #include "core/zookeeper/channels.hpp"
@@ -90,9 +89,8 @@ void ZooKeeperController::on_nodes_changed(ControllerTurn& in) {
 }
 
 void ZooKeeperController::on_request(RequestToken from, Request&& request, ControllerTurn& in) {
-  const auto same = std::find_if(events_.begin(), events_.end(), [&](const Event& event) {
-    return event.kind == Event::Kind::request && event.request == request;
-  });
+  const auto same = std::ranges::find_if(
+      events_, [&](const Event& event) { return event.kind == Event::Kind::request && event.request == request; });
   if (same != events_.end()) return same->senders.push_back(from);
   events_.push_back({.kind = Event::Kind::request, .request = std::move(request), .senders = {from}});
   run(in);
@@ -210,7 +208,7 @@ void ZooKeeperController::work(ControllerTurn& in) {
     if (pending.clean == Clean::no) write_.unclean.push_back(get<PartitionRecord>(pending.record).partition);
     write_.records.push_back(std::move(pending.record));
   }
-  std::sort(write_.unclean.begin(), write_.unclean.end());
+  std::ranges::sort(write_.unclean);
   const PartitionTimes& times = partition_times(config_.rules);
   const Duration time = reason.decision == Decision::broker_shutting_down ? times.shutdown : times.election;
   in.turn.out.timer(kControllerWorkTimer, in.turn.now + std::ssize(write) * time);
@@ -228,8 +226,7 @@ void ZooKeeperController::on_written(const ZooKeeperOperationRequest& request,
       }
     } else if (const auto* written = get_if<PartitionRecord>(&record)) {
       const TopicPartition tp = written->partition;
-      if (std::binary_search(response.conflicts.begin(), response.conflicts.end(), tp) ||
-          std::binary_search(response.superseded.begin(), response.superseded.end(), tp))
+      if (std::ranges::binary_search(response.conflicts, tp) || std::ranges::binary_search(response.superseded, tp))
         continue;
       const PartitionRegistration* before = context_.partition(tp);
       const PartitionRegistration& after = written->registration;
@@ -237,7 +234,7 @@ void ZooKeeperController::on_written(const ZooKeeperOperationRequest& request,
       changed_.has_new_partitions |= before == nullptr;
       if (before == nullptr || before->leader_epoch != after.leader_epoch) changed_.new_leader_epoch.push_back(tp);
       for (const BrokerId replica : before == nullptr ? after.replicas : before->replicas)
-        if (!has_element(after.replicas, replica)) stopped_[replica][tp] = after;
+        if (!std::ranges::contains(after.replicas, replica)) stopped_[replica][tp] = after;
     }
     context_.replay(record);
   }
@@ -261,7 +258,7 @@ void ZooKeeperController::announce_zombie_writes(const Event& event) {
     const PartitionRegistration* partition = context_.partition(tp);
     if (partition == nullptr) return true;
     const bool selected = event.kind == Event::Kind::balance ? partition->leader == partition->replicas.front()
-                                                             : has_element(partition->replicas, event.broker);
+                                                             : std::ranges::contains(partition->replicas, event.broker);
     if (!selected) return false;
     changed_.partitions[tp] = *partition;
     changed_.new_leader_epoch.push_back(tp);

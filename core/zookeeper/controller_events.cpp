@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/controller/admin_changes.hpp"
 #include "core/controller/alter_partition.hpp"
@@ -27,8 +26,8 @@ Placer live_placer(const MetadataImage& image, TopicId topic, ControllerTurn& in
 
 /// Whether an earlier copy of the proposal was written, and only its response was lost.
 bool is_repeated(const AlterPartitionRequest::Partition& proposal, const PartitionRegistration& current) {
-  return std::equal(
-      proposal.new_isr.begin(), proposal.new_isr.end(), current.isr.begin(), current.isr.end(),
+  return std::ranges::equal(
+      proposal.new_isr, current.isr,
       [](const AlterPartitionRequest::Member& member, BrokerId broker) { return member.broker == broker; });
 }
 
@@ -144,7 +143,7 @@ Decided ZooKeeperController::decide_shutdown(const ControlledShutdownRequest& re
   context_.brokers[broker].in_controlled_shutdown = true;
   Partitions followed;
   for (const auto& [tp, partition] : context_.partitions)
-    if (partition.leader != broker && has_element(partition.replicas, broker)) followed[tp] = partition;
+    if (partition.leader != broker && std::ranges::contains(partition.replicas, broker)) followed[tp] = partition;
   if (!followed.empty()) queues_.send(broker, StopReplicaRequest{command(broker, std::move(followed)), false}, turn);
   response_ = ControlledShutdownResponse{ErrorCode::NONE, add_shutdown_moves(context_, broker, write)};
   return {.decision = Decision::broker_shutting_down, .broker = broker};
@@ -172,9 +171,9 @@ Decided ZooKeeperController::decide_reassignment(const AlterPartitionReassignmen
   for (const TopicPartition tp : request.partitions) {
     const PartitionRegistration* current = context_.partition(tp);
     const auto is_new_and_dead = [&](BrokerId broker) {
-      return !has_element(current->replicas, broker) && !context_.active(broker);
+      return !std::ranges::contains(current->replicas, broker) && !context_.active(broker);
     };
-    if (current != nullptr && std::any_of(request.replicas.begin(), request.replicas.end(), is_new_and_dead))
+    if (current != nullptr && std::ranges::any_of(request.replicas, is_new_and_dead))
       response.partitions.push_back(ErrorCode::INVALID_REPLICA_ASSIGNMENT);
     else
       response.partitions.push_back(reassign_partition(context_, tp, replicas, rules_, write));

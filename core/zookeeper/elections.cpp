@@ -4,7 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/has_element.hpp"
 #include "core/base/id_map.hpp"
 
 namespace kafkasim::core {
@@ -17,7 +16,7 @@ bool is_online(const MetadataImage& image, BrokerId broker, TopicPartition tp) {
 
 void add_change(TopicPartition tp, const PartitionRegistration& current, BrokerId leader, std::vector<BrokerId> isr,
                 Write& write) {
-  const bool unclean = leader.known() && !has_element(current.isr, leader);
+  const bool unclean = leader.known() && !std::ranges::contains(current.isr, leader);
   PartitionRegistration next = current;
   next.leader = leader;
   next.isr = std::move(isr);
@@ -31,7 +30,7 @@ bool add_clean_election(const MetadataImage& image, TopicPartition tp, const Par
                         Write& write) {
   std::vector<BrokerId> isr = current.isr;
   std::erase_if(isr, [&](BrokerId broker) { return !is_online(image, broker, tp); });
-  const auto leader = std::find_first_of(current.replicas.begin(), current.replicas.end(), isr.begin(), isr.end());
+  const auto leader = std::ranges::find_first_of(current.replicas, isr);
   if (leader == current.replicas.end()) return false;
   add_change(tp, current, *leader, std::move(isr), write);
   return true;
@@ -41,8 +40,8 @@ bool add_offline_election(const MetadataImage& image, TopicPartition tp, const P
                           Write& write) {
   if (add_clean_election(image, tp, current, write)) return true;
   if (!image.topics.at(tp.topic).unclean_leader_election_enable) return false;
-  const auto leader = std::find_if(current.replicas.begin(), current.replicas.end(),
-                                   [&](BrokerId broker) { return is_online(image, broker, tp); });
+  const auto leader =
+      std::ranges::find_if(current.replicas, [&](BrokerId broker) { return is_online(image, broker, tp); });
   if (leader == current.replicas.end()) return false;
   add_change(tp, current, *leader, {*leader}, write);
   return true;
@@ -66,7 +65,8 @@ ElectionRules zookeeper_election_rules(const Rules& rules) {
 void add_replica_failures(const MetadataImage& image, BrokerId broker, Write& write) {
   const BrokerRegistration& registration = image.brokers.at(broker);
   for (const auto& [tp, partition] : image.partitions) {
-    if (!has_element(partition.isr, broker) || (!registration.fenced && !registration.has_offline(tp))) continue;
+    if (!std::ranges::contains(partition.isr, broker) || (!registration.fenced && !registration.has_offline(tp)))
+      continue;
     if (partition.leader != broker || !add_offline_election(image, tp, partition, write))
       add_isr_removal(tp, partition, broker, write);
   }
@@ -80,7 +80,7 @@ void add_leaderless_elections(const MetadataImage& image, Write& write) {
 std::int32_t add_shutdown_moves(const MetadataImage& image, BrokerId broker, Write& write) {
   std::int32_t remaining = 0;
   for (const auto& [tp, partition] : image.partitions) {
-    if (partition.replicas.size() == 1 || !has_element(partition.isr, broker)) continue;
+    if (partition.replicas.size() == 1 || !std::ranges::contains(partition.isr, broker)) continue;
     if (partition.leader != broker)
       add_isr_removal(tp, partition, broker, write);
     else if (!add_clean_election(image, tp, partition, write))
@@ -104,7 +104,7 @@ void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage
     const BrokerId preferred = partition.replicas.front();
     const Count& count = counts.at(preferred);
     if (partition.leader == preferred || 100 * count.not_led <= percentage * count.preferred) continue;
-    if (has_element(partition.isr, preferred) && is_online(image, preferred, tp))
+    if (std::ranges::contains(partition.isr, preferred) && is_online(image, preferred, tp))
       add_change(tp, partition, preferred, partition.isr, write);
   }
 }

@@ -44,7 +44,7 @@ std::optional<Duration> ZooKeeper::session_timeout(BrokerId broker) const {
   return std::nullopt;
 }
 
-bool ZooKeeper::serves(NodeId server) const { return std::binary_search(majority_.begin(), majority_.end(), server); }
+bool ZooKeeper::serves(NodeId server) const { return std::ranges::binary_search(majority_, server); }
 
 void ZooKeeper::on_request(NodeId server, RequestToken from, const Request& request, Turn& turn) {
   if (!serves(server))
@@ -120,8 +120,7 @@ bool ZooKeeper::is_due(const Ping& ping, Instant now) const {
 }
 
 bool ZooKeeper::has_due_pings(NodeId server, Instant now) const {
-  return std::any_of(pings_.begin(), pings_.end(),
-                     [&](const Ping& ping) { return ping.server == server && is_due(ping, now); });
+  return std::ranges::any_of(pings_, [&](const Ping& ping) { return ping.server == server && is_due(ping, now); });
 }
 
 void ZooKeeper::answer_pings(NodeId server, Turn& turn) {

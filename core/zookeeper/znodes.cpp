@@ -119,8 +119,8 @@ Znodes::Outcome Znodes::write(const Operation& request, BrokerId client, Turn& t
       write_partition(*accepted, request, turn);
     }
   }
-  std::sort(outcome.conflicts.begin(), outcome.conflicts.end());
-  std::sort(outcome.superseded.begin(), outcome.superseded.end());
+  std::ranges::sort(outcome.conflicts);
+  std::ranges::sort(outcome.superseded);
   if (written > 0 && request.controller_epoch >= 0 && request.controller_epoch < controller_epoch_)
     turn.out.note(ZooKeeperEvent{ZooKeeperEvent::Kind::zombie_write, client, request.controller_epoch, written});
   return outcome;
@@ -175,7 +175,7 @@ void Znodes::write_partition(const PartitionRecord& record, const Operation& req
   const bool was_moving = request.decision == Decision::reassignment_started || before.is_reassigning();
   if (was_moving && !record.registration.is_reassigning() && request.decision != Decision::reassignment_cancelled)
     turn.out.note(Decided{Decision::reassignment_completed, tp});
-  const bool unclean = std::binary_search(request.unclean.begin(), request.unclean.end(), tp);
+  const bool unclean = std::ranges::binary_search(request.unclean, tp);
   turn.out.note(PartitionChanged{tp, std::move(before), record.registration, unclean});
   image_.replay(record);
   if (request.controller_epoch >= 0) {

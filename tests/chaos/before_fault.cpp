@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/commands/runner/scenario_tree.hpp"
 #include "sim/commands/shrink/reductions.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
@@ -73,8 +75,8 @@ void compare_until_fault(const sim::Scenario& scenario, std::size_t entry, const
     if (has_happened) ++check.comparisons;
     if (has_happened || !with.is_comparable() || !without.is_comparable()) return;
   }
-  const std::string detail = sim::entry_text(scenario, scenario.timeline[entry]) + " changes the run at " +
-                             std::to_string(nanoseconds(at)) + " ns\n";
+  const std::string detail = fmt::format("{} changes the run at {} ns\n",
+                                         sim::entry_text(scenario, scenario.timeline[entry]), nanoseconds(at));
   check.violations.push_back(violation("before-fault", detail + "with:\n" + with.lines + "without:\n" + without.lines));
 }
 

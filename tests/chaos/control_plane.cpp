@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 namespace kafkasim::chaos {
 namespace {
 
@@ -50,10 +53,10 @@ std::string control_message(const Cast& cast, Draws& draws) {
 std::string replica_list(const Cast& cast, Draws& draws) {
   const int brokers = cast.brokers + cast.added_brokers;
   const int first = draws.between(0, brokers - 1);
-  std::string list;
+  std::vector<int> ids;
   for (int i = 0, count = draws.between(std::min(2, brokers), std::min(3, brokers)); i < count; ++i)
-    list += (i == 0 ? "" : ", ") + std::to_string((first + i) % brokers + 1);
-  return "[" + list + "]";
+    ids.push_back((first + i) % brokers + 1);
+  return fmt::format("[{}]", fmt::join(ids, ", "));
 }
 
 }  // namespace

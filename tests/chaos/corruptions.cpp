@@ -27,7 +27,7 @@ void add_false_clause(sim::Result& result) {
 
 void reverse_history(sim::Result& result) {
   std::vector<sim::FindingStep>& steps = first_loss(result).explanation.steps;
-  std::reverse(steps.begin(), steps.end());
+  std::ranges::reverse(steps);
 }
 
 void lengthen_reasons(sim::Result& result) {

@@ -39,7 +39,7 @@ void Draft::configure(const std::string& owner, const std::string& setting, cons
 
 void Draft::add_line(const std::string& section, const std::string& line) {
   const std::string heading = "\n" + section + ":\n";
-  if (scenario_.find(heading) == std::string::npos) scenario_ += section + ":\n";
+  if (!scenario_.contains(heading)) scenario_ += section + ":\n";
   std::size_t end = scenario_.find(heading) + heading.size();
   while (end < scenario_.size() && scenario_[end] == ' ') end = scenario_.find('\n', end) + 1;
   scenario_.insert(end, "  " + line + "\n");

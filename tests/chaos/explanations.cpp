@@ -5,6 +5,8 @@
 #include <set>
 #include <stdexcept>
 
+#include <fmt/format.h>
+
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/common/util/files.hpp"
@@ -38,7 +40,7 @@ struct TracedEvents final : sim::EventObserver {
   void noted(const sim::World& world, sim::HostIndex /*who*/, const Note& note) override {
     timeline.noted(world, note);
   }
-  bool has(std::uint64_t number) const { return std::binary_search(numbers.begin(), numbers.end(), number); }
+  bool has(std::uint64_t number) const { return std::ranges::binary_search(numbers, number); }
 
   std::vector<std::uint64_t> numbers;
   TimelineProperty timeline;
@@ -67,13 +69,13 @@ std::optional<Result> analyzed(const ScenarioPtr& scenario, sim::EventObserver* 
 }
 
 std::string identity(const Finding& finding) {
-  return std::string{name(finding.kind)} + " of " + finding.client + ", " + std::to_string(finding.amount) +
-         ", cause '" + id_of(finding.explanation.cause) + "'";
+  return fmt::format("{} of {}, {}, cause '{}'", name(finding.kind), finding.client, finding.amount,
+                     id_of(finding.explanation.cause));
 }
 
 std::string described(const Finding& finding) {
-  return identity(finding) + " at " + sim::instant_text(finding.from) + ": " + finding.symptom.text() + " (" +
-         sim::reason_text(finding.explanation.reason()) + ")";
+  return fmt::format("{} at {}: {} ({})", identity(finding), sim::instant_text(finding.from), finding.symptom.text(),
+                     sim::reason_text(finding.explanation.reason()));
 }
 
 // The number of records with the finding's problem at its client, as `why` states it for this run.
@@ -128,7 +130,7 @@ class Properties {
   void evidence_is_in_the_trace(const Result& result, const TracedEvents& trace) {
     for (const Finding& finding : result.findings)
       for (const std::uint64_t event : finding.explanation.evidence)
-        require("evidence", trace.has(event), "event " + std::to_string(event) + " of " + identity(finding));
+        require("evidence", trace.has(event), fmt::format("event {} of {}", event, identity(finding)));
   }
 
   // The property reads the sentences, and not the times of the steps. Times within 50 ms print alike.
@@ -139,7 +141,7 @@ class Properties {
       const sim::MessageArgument* at = sentence.find("at");
       // The history of a record leaves out a fault without an effect, and a former leader has the election's time.
       if (at == nullptr || step.is_state() || (step.is_fault() && step.effect == sim::FaultEffect::none) ||
-          sentence.id().find("former-leader") != std::string_view::npos)
+          sentence.id().contains("former-leader"))
         continue;
       require("history-order", Duration{latest - at->number} < 50ms, sentence.text() + " in " + described(finding));
       latest = std::max(latest, at->number);
@@ -186,10 +188,9 @@ class Properties {
         if (finding->weight == 0 || sim::is_wait(finding->kind)) continue;
         const auto shows_it = [&](const sim::StoryLine& line) {
           const auto index = static_cast<std::size_t>(finding - result.findings.data());
-          return std::count(line.findings.begin(), line.findings.end(), index) > 0;
+          return std::ranges::contains(line.findings, index);
         };
-        require("why", std::any_of(result.story.begin(), result.story.end(), shows_it),
-                "the story lacks " + described(*finding));
+        require("why", std::ranges::any_of(result.story, shows_it), "the story lacks " + described(*finding));
       }
   }
 
@@ -247,8 +248,7 @@ class Properties {
   void all_occur_in(const Result& result, const Result& source, const std::string& problem) {
     for (const Finding& finding : source.findings) {
       const auto is_same = [&](const Finding& other) { return identity(other) == identity(finding); };
-      require("harmless", std::any_of(result.findings.begin(), result.findings.end(), is_same),
-              problem + described(finding));
+      require("harmless", std::ranges::any_of(result.findings, is_same), problem + described(finding));
     }
   }
 

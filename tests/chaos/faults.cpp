@@ -1,5 +1,8 @@
 #include "tests/chaos/faults.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 namespace kafkasim::chaos {
 namespace {
 
@@ -21,19 +24,18 @@ std::string span(Draws& draws) {
 
 // [broker 1, broker 2], [broker 3, controller]: everybody on one side, now and then somebody on both.
 std::string sides(const Cast& cast, Draws& draws) {
-  std::string left, right;
-  const auto add = [](std::string& side, const std::string& who) { side += (side.empty() ? "" : ", ") + who; };
+  std::vector<std::string> left, right;
   for (int broker = 1; broker <= cast.brokers; ++broker) {
     const int where = draws.between(0, 8);
-    if (where <= 4) add(left, "broker " + int_text(broker));
-    if (where >= 4) add(right, "broker " + int_text(broker));
+    if (where <= 4) left.push_back("broker " + int_text(broker));
+    if (where >= 4) right.push_back("broker " + int_text(broker));
   }
   for (const std::string& server : cast.servers)
-    if (cast.zookeeper || !cast.controller_is_broker) add(draws.one_in(2) ? left : right, server);
-  if (cast.servers.empty()) add(draws.one_in(2) ? left : right, "controller");
-  if (draws.one_in(2)) add(draws.one_in(2) ? left : right, "clients");
+    if (cast.zookeeper || !cast.controller_is_broker) (draws.one_in(2) ? left : right).push_back(server);
+  if (cast.servers.empty()) (draws.one_in(2) ? left : right).emplace_back("controller");
+  if (draws.one_in(2)) (draws.one_in(2) ? left : right).emplace_back("clients");
   if (left.empty() || right.empty()) return "";
-  return "[[" + left + "], [" + right + "]]";
+  return fmt::format("[[{}], [{}]]", fmt::join(left, ", "), fmt::join(right, ", "));
 }
 
 std::string message(Draws& draws) {

@@ -19,7 +19,7 @@ class Draft {
   const Cast& cast() const { return cast_; }
   /// A time within the run, in milliseconds.
   int draw_time(Draws& draws) const { return draws.between(500, duration_s_ * 1000 - 500); }
-  bool contains(const std::string& part) const { return scenario_.find(part) != std::string::npos; }
+  bool contains(const std::string& part) const { return scenario_.contains(part); }
   bool has_owner(const std::string& owner) const { return contains("\n  " + owner + ": { "); }
   int release() const { return cast_.release; }
   int duration_ms() const { return duration_s_ * 1000; }

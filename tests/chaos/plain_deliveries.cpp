@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <map>
 
+#include <fmt/format.h>
+
 #include "sim/record/result/result.hpp"
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/simulation/simulation.hpp"
@@ -27,10 +29,7 @@ struct Row {
   sim::HostIndex member = 0;
   bool is_processed = false;  // of a finished record; otherwise the application has skipped or forwarded it
 
-  std::string place() const {
-    return std::to_string(partition.topic.value()) + "-" + std::to_string(partition.partition) + "@" +
-           std::to_string(offset);
-  }
+  std::string place() const { return fmt::format("{}-{}@{}", partition.topic.value(), partition.partition, offset); }
 };
 using Rows = std::vector<Row>;
 using Names = std::set<std::string>;
@@ -76,7 +75,7 @@ class Lists : public sim::EventObserver {
   void record_finished(const sim::World& world, sim::HostIndex member, TopicPartition tp, Offset offset,
                        const sim::RecordOrigin* origin, bool is_processed) override {
     Rows& held = held_[member];
-    const auto row = std::find_if(held.begin(), held.end(), [&](const Row& other) {
+    const auto row = std::ranges::find_if(held, [&](const Row& other) {
       return other.partition == tp && other.offset == offset.value() &&
              (origin == nullptr || other.origin == name_of(world, origin->source.producer, origin->number));
     });
@@ -173,16 +172,15 @@ struct UnfinishedRecords {
   Names finished_or_waiting, dropped, skipped;
 
   std::int64_t count(const Names& records) const {
-    return std::count_if(records.begin(), records.end(),
-                         [this](const std::string& record) { return !finished_or_waiting.contains(record); });
+    return std::ranges::count_if(records,
+                                 [this](const std::string& record) { return !finished_or_waiting.contains(record); });
   }
 };
 
 void add_copies(const sim::View& view, const Lists& lists, std::int32_t id, TopicPartition tp, Offset position,
                 UnfinishedRecords& records) {
   const GroupLists& group = lists.groups[id];
-  const auto first =
-      std::find_if(group.positions.begin(), group.positions.end(), [&](const Row& row) { return row.partition == tp; });
+  const auto first = std::ranges::find_if(group.positions, [&](const Row& row) { return row.partition == tp; });
   const bool owes_all = view.scenario().starts_warm || first == group.positions.end();
   std::int64_t start = owes_all ? 0 : first->offset;
   std::map<std::string, int> appends_at;
@@ -242,8 +240,8 @@ struct FigureComparison {
              std::int64_t tolerance = 0) const {
     if (listed > 0) check.above_zero.insert(property.name);
     if (std::abs(listed - measured) > tolerance)
-      check.violations.push_back(violation(property, what + " of group " + group + " is " + std::to_string(listed) +
-                                                         ", not " + std::to_string(measured)));
+      check.violations.push_back(
+          violation(property, fmt::format("{} of group {} is {}, not {}", what, group, listed, measured)));
   }
 
   void latency(Property property, const Rows& rows, std::string Row::*name, Instant Row::*sent,
@@ -257,7 +255,7 @@ struct FigureComparison {
       if (row.*name == measured.slowest.record) of_slowest = times.back();
     }
     if (times.empty()) return;
-    std::sort(times.begin(), times.end());
+    std::ranges::sort(times);
     const std::int64_t median = times[(times.size() - 1) / 2];
     count(property, sum / std::ssize(times), nanoseconds(measured.mean), "the mean", kResumption);
     count(property, median, nanoseconds(measured.p50), "the median", median / 1000);  // the width of a bucket

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/record/recorder/lag_meter.hpp"
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/simulation/simulation.hpp"
@@ -28,14 +30,14 @@ class PlainLag : public sim::LagMeter {
     for (std::size_t group = 0; group < peaks_.size(); ++group)
       if (const sim::LagFigures& figures = finish(world, group);
           Peaks{figures.peak_committed_lag, figures.peak_lag} != peaks_[group])
-        text += "the peaks of " + world.scenario().consumers[group].name + " are " + describe(peaks_[group]) +
-                ", not " + describe({figures.peak_committed_lag, figures.peak_lag}) + "\n";
+        text += fmt::format("the peaks of {} are {}, not {}\n", world.scenario().consumers[group].name,
+                            describe(peaks_[group]), describe({figures.peak_committed_lag, figures.peak_lag}));
     return text;
   }
 
  private:
   using Peaks = std::pair<std::int64_t, std::int64_t>;  // the committed lag and the lag
-  static std::string describe(const Peaks& of) { return std::to_string(of.first) + " / " + std::to_string(of.second); }
+  static std::string describe(const Peaks& of) { return fmt::format("{} / {}", of.first, of.second); }
 
   void measure_all(const sim::World& world) {
     for (std::size_t group = 0; group < peaks_.size(); ++group) {

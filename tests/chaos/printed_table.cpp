@@ -83,7 +83,7 @@ struct PrintedSummary {
     const std::size_t open = label_.ends_with(')') ? label_.rfind(" (") : std::string::npos;
     std::string names = open == std::string::npos ? "" : label_.substr(open + 2, label_.size() - open - 3);
     if (names.starts_with("each: ")) names.erase(0, names.find(' ') + 1);
-    is_folded = is_folded || names.find(" of ") != std::string::npos;
+    is_folded = is_folded || names.contains(" of ");
     for (const std::string& name : names.empty() ? std::vector{names} : printed_parts(names, ", "))
       read_cell(label_.substr(0, open), fields[1], by_name_[name]);
     label_.clear();
@@ -202,10 +202,10 @@ class PrintedTableCheck {
       if (problem.figure != metric) continue;
       has_worse_client = has_worse_client || problem.client != client;
       const std::string statement = problem.statement.text();
-      if (problem.client != client || statement.find(cell) == std::string::npos) continue;
+      if (problem.client != client || !statement.contains(cell)) continue;
       const auto is_in = [&](const PrintedSummary& printed) {
-        return printed.entries.find(without_blanks(statement)) != std::string::npos ||
-               printed.entries.find(without_blanks(problem.statement.sentence())) != std::string::npos;
+        return printed.entries.contains(without_blanks(statement)) ||
+               printed.entries.contains(without_blanks(problem.statement.sentence()));
       };
       return is_in(summary) ||
              (has_worse_client && is_in(PrintedSummary{sim::result_text({result_}, {.all_figures = true})}));

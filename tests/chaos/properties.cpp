@@ -16,7 +16,7 @@ void FailureReport::add(const std::string& subject, const std::vector<std::strin
   for (const std::string& text : violations) {
     std::cout << subject << (subject.empty() ? "" : ": ") << text << "\n";
     const std::string line = prefix + text.substr(0, text.find(':')) + "\n";
-    if (names.find(line) == std::string::npos) names += line;
+    if (!names.contains(line)) names += line;
   }
   std::cout << names << std::flush;
 }

@@ -41,7 +41,7 @@ std::int64_t leading_count(std::string text) {
   return std::strtoll(text.c_str(), nullptr, 10);
 }
 
-bool row_has(const std::string& row, const std::string& words) { return row.find(words) != std::string::npos; }
+bool row_has(const std::string& row, const std::string& words) { return row.contains(words); }
 
 bool row_shows_election(const std::string& row, double at) {
   if (!row_has(row, " leads ") && !row_has(row, "get new leaders")) return false;
@@ -83,8 +83,7 @@ std::vector<std::string> TimelineProperty::omissions(const sim::Result& result) 
   for (const Instant at : elections_) {
     if (at >= end) continue;
     const double seconds = static_cast<double>(nanoseconds(at)) / 1e9;
-    if (std::none_of(rows.begin(), rows.end(),
-                     [&](const std::string& row) { return row_shows_election(row, seconds); }))
+    if (std::ranges::none_of(rows, [&](const std::string& row) { return row_shows_election(row, seconds); }))
       omitted.push_back("the election at " + sim::instant_text(at));
   }
   for (const auto& entry : result.groups) {
@@ -95,8 +94,8 @@ std::vector<std::string> TimelineProperty::omissions(const sim::Result& result) 
         ++((rebalance.span.end == kNever ? rebalance.span.begin : rebalance.span.end) < end ? missing : late);
     const sim::StartUpFigures* start_up = sim::find_figures(result.start_ups, name);
     // The rebalances of an early start-up have no line.
-    if (std::none_of(rows.begin(), rows.end(),
-                     [&](const std::string& row) { return row_has(row, "Start-up: group " + name + " "); }))
+    if (std::ranges::none_of(rows,
+                             [&](const std::string& row) { return row_has(row, "Start-up: group " + name + " "); }))
       missing = std::min(missing, start_up->rebalances - late);
     for (const std::string& row : rows) missing -= rebalances_in_row(row, name);
     if (missing > 0) omitted.push_back(std::to_string(missing) + " of the rebalances of group " + name);

@@ -24,8 +24,7 @@ void longest_waits_are_printed(const sim::Result& result, ExplanationCheck& chec
     if ((value.figure != sim::Figure::outage && value.figure != sim::Figure::pause) ||
         time < result.shortest_unusual_wait || (group != nullptr && group->is_scripted))
       continue;
-    require_of_wait(text.find(" " + sim::short_duration(time)) != std::string::npos,
-                    "Result lacks a wait of " + value.client, check);
+    require_of_wait(text.contains(" " + sim::short_duration(time)), "Result lacks a wait of " + value.client, check);
   }
 }
 

@@ -2,6 +2,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "tests/closed_forms/measured_run.hpp"
 
 namespace kafkasim::sim::closed_forms {
@@ -14,7 +16,7 @@ void check(const std::string& text, const std::vector<std::string>& expectations
 }
 
 std::string between(const std::string& metric, int low, int high) {
-  return metric + " between " + std::to_string(low) + " and " + std::to_string(high);
+  return fmt::format("{} between {} and {}", metric, low, high);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // Closed forms for order and placement: how many batches can be reordered (Q16), how evenly keys spread over
 // partitions, and which replicas the loss of a rack affects (Q18).
+#include <algorithm>
 #include <cmath>
 
 #include "core/client/producer/murmur2.hpp"
@@ -53,7 +54,7 @@ TEST_CASE("Q18: keys spread over partitions like independent random draws", "[cl
       ++counts.at(
           static_cast<std::size_t>(core::partition_for_hash(core::murmur2("k" + std::to_string(i)), kPartitions)));
     const double mean = static_cast<double>(keys) / kPartitions;
-    const double most = *std::max_element(counts.begin(), counts.end()) / mean;
+    const double most = *std::ranges::max_element(counts) / mean;
     const double skew = std::sqrt(2 * kPartitions * std::log(static_cast<double>(kPartitions)) / keys);
     INFO(keys << " keys: " << most);
     CHECK(most > 1 + skew * 0.4);

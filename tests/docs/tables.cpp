@@ -1,8 +1,11 @@
 // Prints the program's tables as JSON. tests/docs/refresh makes the references of the manual from them.
 #include <initializer_list>
 #include <iostream>
+#include <ranges>
 #include <string_view>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/lessons.hpp"
@@ -143,8 +146,8 @@ void write_figures(JsonWriter& json) {
 
 void write_settings(JsonWriter& json) {
   json.key("settings").begin_array();
-  std::vector<KafkaSetting> settings{kafka_settings().begin(), kafka_settings().end()};
-  settings.insert(settings.end(), librdkafka_settings().begin(), librdkafka_settings().end());
+  std::vector<KafkaSetting> settings{std::from_range, kafka_settings()};
+  settings.append_range(librdkafka_settings());
   for (const KafkaSetting& setting : settings) {
     begin_row(json, {{"section", section_name(setting.section)},
                      {"name", setting.name},
@@ -216,7 +219,7 @@ void write_words(JsonWriter& json) {
   std::vector<std::string> plots{"overview"}, releases;
   for (const PlotName& plot : kPlotNames) plots.emplace_back(plot.name);
   for (int number = 0; number <= series_number(kNewestRelease); ++number) {
-    const std::string name = std::to_string(number / 256) + "." + std::to_string(number % 256);
+    const std::string name = fmt::format("{}.{}", number / 256, number % 256);
     if (read_release(name).has_value()) releases.push_back(name);
   }
   json.key("words").record({{"plots", plots}, {"problems", subject_words()}, {"releases", releases}});

@@ -137,7 +137,7 @@ void connection(std::string_view input) {
   if (input.empty()) return;
   const auto mode = static_cast<unsigned char>(input.front());
   const bool has_sasl = (mode & 1U) != 0, has_tls = (mode & 2U) != 0;
-  const bool has_access = !has_tls && (!has_sasl || input.find("pencil") != std::string_view::npos);
+  const bool has_access = !has_tls && (!has_sasl || input.contains("pencil"));
   wire::ClientConnection client{{.tls = has_tls ? kTls.get() : nullptr, .users = has_sasl ? &kUsers : nullptr}, kStart};
   const std::size_t piece = mode < 4 ? input.size() : mode / 4U;
   for (std::size_t at = 1; at < input.size() && client.wants_bytes(); at += piece) {

@@ -9,6 +9,8 @@
 #include <set>
 #include <string>
 
+#include <fmt/format.h>
+
 #include "core/client/consumer/fetcher.hpp"
 #include "core/client/consumer/position_updates.hpp"
 #include "core/client/consumer/transport.hpp"
@@ -78,7 +80,8 @@ class FetcherScript {
     }
     if (event.contains("partitions_after"))
       for (const auto& [name, expected] : event.at("partitions_after").items())
-        comparison.same("after " + op + " at " + event.at("t").dump() + ", " + name, expected, state(name, expected));
+        comparison.same(fmt::format("after {} at {}, {}", op, event.at("t").dump(), name), expected,
+                        state(name, expected));
   }
 
   /// Whether the rest of the case depends on the behaviour of an older Kafka version.
@@ -169,12 +172,12 @@ class FetcherScript {
   }
 
   void receive(const Json& event) {
-    const auto answered = std::find_if(fetches_.begin(), fetches_.end(), [&](const InFlightFetch& in_flight) {
+    const auto answered = std::ranges::find_if(fetches_, [&](const InFlightFetch& in_flight) {
       std::set<std::string> names;
       for (const FetchRequest::Partition& part : in_flight.request.partitions) names.insert(text(part.partition));
       const Json& recorded = event.at("partitions");
       return names.size() == recorded.size() &&
-             std::all_of(names.begin(), names.end(), [&](const std::string& name) { return recorded.contains(name); });
+             std::ranges::all_of(names, [&](const std::string& name) { return recorded.contains(name); });
     });
     if (answered == fetches_.end()) return;
     FetchResponse response;
@@ -258,8 +261,8 @@ class FetcherScript {
       return false;
     }
     const bool metadata = holds_alternative<MetadataRequest>(sent->request);
-    const bool waits = std::any_of(fetches_.begin(), fetches_.end(),
-                                   [&](const InFlightFetch& in_flight) { return in_flight.channel == sent->channel; });
+    const bool waits = std::ranges::any_of(
+        fetches_, [&](const InFlightFetch& in_flight) { return in_flight.channel == sent->channel; });
     if (metadata && waits) {  // The request waits behind a fetch on the same connection.
       queued_metadata_.emplace_back(sent->channel, sent->correlation);
       return false;
@@ -323,7 +326,7 @@ class FetcherScript {
   TopicPartition id(const Json& name) {
     const std::string full_name = name.get<std::string>();
     const std::size_t dash = full_name.rfind('-');
-    const auto found = std::find(topics_.begin(), topics_.end(), full_name.substr(0, dash));
+    const auto found = std::ranges::find(topics_, full_name.substr(0, dash));
     const auto topic = static_cast<std::int32_t>(found - topics_.begin());
     if (found == topics_.end()) topics_.push_back(full_name.substr(0, dash));
     return {TopicId{topic}, std::stoi(full_name.substr(dash + 1))};
@@ -365,7 +368,7 @@ bool is_coordinator_case(const Json& golden_case) { return golden_case.at("kind"
 // A recorded close() that does not wait for its commit. The simulated close() waits for up to 30 s.
 bool closes_without_waiting(const Json& event) {
   const Json parts = event.at("op") == "close" ? event.value("events", Json::array()) : Json::array();
-  return std::any_of(parts.begin(), parts.end(), [](const Json& part) {
+  return std::ranges::any_of(parts, [](const Json& part) {
     return part.at("op") == "commit_offsets_sync" && part.value("returns", Json{true}) == false;
   });
 }
@@ -404,11 +407,10 @@ bool has_no_leader_epochs(const Json& golden_case) {
 bool reads_transactions(const Json& golden_case) {
   if (golden_case.at("kind") != "fetcher") return false;
   const std::string text = golden_case.dump();
-  return text.find("\"txn\":true") != std::string::npos || text.find("\"control\":true") != std::string::npos ||
-         text.find("\"aborted\":[\"") != std::string::npos;
+  return text.contains("\"txn\":true") || text.contains("\"control\":true") || text.contains("\"aborted\":[\"");
 }
 bool reads_from_a_follower(const Json& golden_case) {
-  return golden_case.at("kind") == "fetcher" && golden_case.dump().find("preferred_replica") != std::string::npos;
+  return golden_case.at("kind") == "fetcher" && golden_case.dump().contains("preferred_replica");
 }
 bool has_corrupt_records(const Json& golden_case) {
   return golden_case.at("source").get<std::string>().ends_with("testParseCorruptedRecord");
@@ -423,20 +425,19 @@ bool calls_single_methods(const Json& golden_case) {
       "seek_unvalidated",  "request_offset_reset",    "send"};
   if (!is_coordinator_case(golden_case)) return false;
   const Json& events = golden_case.at("events");
-  return std::any_of(events.begin(), events.end(),
-                     [](const Json& event) { return kMethods.contains(event.at("op").get<std::string>()); });
+  return std::ranges::any_of(events,
+                             [](const Json& event) { return kMethods.contains(event.at("op").get<std::string>()); });
 }
 bool subscribes_by_pattern(const Json& golden_case) {
-  return is_coordinator_case(golden_case) &&
-         golden_case.at("source").get<std::string>().find("Pattern") != std::string::npos;
+  return is_coordinator_case(golden_case) && golden_case.at("source").get<std::string>().contains("Pattern");
 }
 // Whether the metadata changes after the first join.
 bool changes_metadata(const Json& golden_case) {
   if (!is_coordinator_case(golden_case)) return false;
   bool joined = false;
   for (const Json& event : golden_case.at("events")) {
-    const bool joins = event.dump().find("JoinGroup") != std::string::npos;
-    const bool learns = event.dump().find("metadata_update") != std::string::npos;
+    const bool joins = event.dump().contains("JoinGroup");
+    const bool learns = event.dump().contains("metadata_update");
     if (learns && (joins || joined)) return true;
     joined = joined || joins;
   }
@@ -455,7 +456,7 @@ bool has_unknown_error(const Json& part) {
     return true;
   if (part.is_object() && part.contains("throws") && part.at("throws").get<std::string>().starts_with("Wakeup"))
     return true;
-  return part.is_structured() && std::any_of(part.begin(), part.end(), has_unknown_error);
+  return part.is_structured() && std::ranges::any_of(part, has_unknown_error);
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ Json with_keys(const Json& object, std::initializer_list<const char*> keys) {
 Json comparable_writes(Json writes) {
   const auto replaced = [](const Json& kind) { return kind.get<std::string>().ends_with("PartitionMetadata"); };
   writes.erase(std::remove_if(writes.begin(), writes.end(), replaced), writes.end());
-  std::sort(writes.begin(), writes.end());
+  std::ranges::sort(writes);
   return writes;
 }
 
@@ -52,7 +52,7 @@ class ConsumerGroupJudge {
  public:
   explicit ConsumerGroupJudge(const Json& golden_case)
       : script_{golden_case.at("config")},
-        stale_metadata_{golden_case.at("source").get<std::string>().find("MetadataRefreshed") != std::string::npos} {
+        stale_metadata_{golden_case.at("source").get<std::string>().contains("MetadataRefreshed")} {
     for (const Json& step : golden_case.at("steps")) {
       if (step.at("op") == "set_state")
         set_state(step.at("groups").front());

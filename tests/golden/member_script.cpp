@@ -40,14 +40,13 @@ void MemberScript::begin() {
   config.enable_auto_commit = recorded.at("auto_commit").get<bool>();
   config.auto_offset_reset = OffsetReset::earliest;
   if (recorded.at("instance").is_string()) config.group_instance_id = recorded.at("instance").get<std::string>();
-  const bool cooperative =
-      recorded.at("supported_protocols").get<std::string>().find("COOPERATIVE") != std::string::npos;
+  const bool cooperative = recorded.at("supported_protocols").get<std::string>().contains("COOPERATIVE");
   strategy_ = cooperative ? "cooperative-sticky" : "range";
   config.partition_assignment_strategy = {strategy_};
 
   const Json& events = case_.at("events");
   const auto first = [&events](const char* op) {
-    return std::find_if(events.begin(), events.end(), [op](const Json& event) { return event.at("op") == op; });
+    return std::ranges::find_if(events, [op](const Json& event) { return event.at("op") == op; });
   };
   const std::vector<NodeId> bootstrap = {member_node(0)};
   const GroupId group{0};
@@ -255,7 +254,7 @@ void MemberScript::send(SendRequest& sent) {
   // A complete consumer fetches committed offsets after each rebalance and sends heartbeats while time passes. The
   // recorded class does neither by itself.
   const std::string description = describe(sent.request);
-  const bool expected = std::find(expected_.begin(), expected_.end(), description) != expected_.end();
+  const bool expected = std::ranges::contains(expected_, description);
   const bool unrecorded = (api == "OffsetFetch" || api == "Heartbeat") && !expected;
   if (is_group_api(api) && !unrecorded) seen_.push_back(description);
   std::deque<Json>& ready = stored_responses_[api];
@@ -302,8 +301,7 @@ void MemberScript::advance_to(Instant until) {
 }
 
 bool MemberScript::fire_next_timer(Instant limit) {
-  const auto next = std::min_element(timers_.begin(), timers_.end(),
-                                     [](const auto& a, const auto& b) { return a.second < b.second; });
+  const auto next = std::ranges::min_element(timers_, [](const auto& a, const auto& b) { return a.second < b.second; });
   if (next == timers_.end() || next->second == kNever || next->second > limit) return false;
   const TimerKey key = next->first;
   now_ = std::max(now_, next->second);

@@ -1,6 +1,9 @@
 // Converts the requests and responses of a consumer and its coordinator from and to the JSON of the cases.
 #include <algorithm>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/protocol/message.hpp"
 #include "tests/golden/member_script.hpp"
 
@@ -9,12 +12,6 @@ namespace {
 
 std::string instance(const std::string& id) { return id.empty() ? "" : " as " + id; }
 std::string instance(const Json& request) { return instance(request.value("group_instance_id", "")); }
-
-std::string joined(const std::vector<std::string>& words) {
-  std::string text;
-  for (const std::string& word : words) text += (text.empty() ? "" : ",") + word;
-  return text;
-}
 
 // The first error code at any depth of a response.
 ErrorCode error_in(const Json& recorded) {
@@ -44,23 +41,23 @@ std::string MemberScript::describe(const Request& request) const {
   if (const auto* join = get_if<JoinGroupRequest>(&request)) {
     std::vector<std::string> wanted;
     for (const TopicId id : join->subscription) wanted.push_back(catalogue_->topic(id));
-    std::sort(wanted.begin(), wanted.end());
+    std::ranges::sort(wanted);
     const std::string owned = names(join->details.owned);
-    return api + " " + join->member_id + instance(join->group_instance_id) + ": " + joined(wanted) +
+    return fmt::format("{} {}{}: {}", api, join->member_id, instance(join->group_instance_id), fmt::join(wanted, ",")) +
            (owned.empty() ? "" : " owned:" + owned.substr(1));
   }
   if (const auto* sync = get_if<SyncGroupRequest>(&request))
-    return api + " " + sync->member_id + instance(sync->group_instance_id) + " in " +
-           std::to_string(sync->generation.value());
+    return fmt::format("{} {}{} in {}", api, sync->member_id, instance(sync->group_instance_id),
+                       sync->generation.value());
   if (const auto* beat = get_if<HeartbeatRequest>(&request))
-    return api + " " + beat->member_id + instance(beat->group_instance_id) + " in " +
-           std::to_string(beat->generation.value());
+    return fmt::format("{} {}{} in {}", api, beat->member_id, instance(beat->group_instance_id),
+                       beat->generation.value());
   if (const auto* leave = get_if<LeaveGroupRequest>(&request)) return api + " " + leave->members.at(0).member_id;
   if (const auto* commit = get_if<OffsetCommitRequest>(&request)) {
-    std::string text = api + " " + commit->member_id + instance(commit->group_instance_id) + " in " +
-                       std::to_string(commit->generation.value()) + ":";
+    std::string text = fmt::format("{} {}{} in {}:", api, commit->member_id, instance(commit->group_instance_id),
+                                   commit->generation.value());
     for (const auto& part : commit->partitions)
-      text += " " + catalogue_->name(part.partition) + "=" + std::to_string(part.offset.value());
+      text += fmt::format(" {}={}", catalogue_->name(part.partition), part.offset.value());
     return text;
   }
   if (const auto* fetch = get_if<OffsetFetchRequest>(&request)) return api + ":" + names(fetch->partitions);
@@ -88,8 +85,9 @@ std::string MemberScript::describe(const std::string& api, const Json& request) 
   std::vector<std::pair<std::string, Json>> offsets;
   collect(request, "partition_index", offsets);
   for (const auto& [topic, part] : offsets)
-    partitions += " " + topic + "-" + part.at("partition_index").dump() + "=" + part.at("committed_offset").dump();
-  return prefix + " in " + std::to_string(request.value("generation_id_or_member_epoch", -1)) + ":" + partitions;
+    partitions +=
+        fmt::format(" {}-{}={}", topic, part.at("partition_index").dump(), part.at("committed_offset").dump());
+  return fmt::format("{} in {}:{}", prefix, request.value("generation_id_or_member_epoch", -1), partitions);
 }
 
 Response MemberScript::response(const std::string& api, const Json& recorded) {
@@ -141,7 +139,7 @@ Response MemberScript::metadata() const {
 }
 
 TopicId MemberScript::topic(const std::string& name) {
-  const auto found = std::find(catalogue_->topics.begin(), catalogue_->topics.end(), name);
+  const auto found = std::ranges::find(catalogue_->topics, name);
   const auto index = static_cast<std::int32_t>(found - catalogue_->topics.begin());
   if (found == catalogue_->topics.end()) catalogue_->topics.push_back(name);
   return TopicId{index};
@@ -154,12 +152,12 @@ std::vector<TopicId> MemberScript::topics(const std::string& names) {
     result.push_back(topic(names.substr(position, end - position)));
     position = end + 1;
   }
-  std::sort(result.begin(), result.end());
+  std::ranges::sort(result);
   return result;
 }
 
 std::vector<TopicId> MemberScript::subscription(const Json& names) {
-  return topics(joined(names.get<std::vector<std::string>>()));
+  return topics(fmt::to_string(fmt::join(names.get<std::vector<std::string>>(), ",")));
 }
 
 TopicPartition MemberScript::partition(const std::string& name) {

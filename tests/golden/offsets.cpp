@@ -7,6 +7,8 @@
 #include <set>
 #include <stdexcept>
 
+#include <fmt/format.h>
+
 #include "core/group/coordinator.hpp"
 #include "tests/golden/compare.hpp"
 #include "tests/support/choices.hpp"
@@ -30,7 +32,7 @@ struct Names {
 
   explicit Names(const Json& value) { collect(value); }
   static std::int32_t number(std::vector<std::string>& names, const std::string& name) {
-    const auto found = std::find(names.begin(), names.end(), name);
+    const auto found = std::ranges::find(names, name);
     if (found != names.end()) return static_cast<std::int32_t>(found - names.begin());
     names.push_back(name);
     return static_cast<std::int32_t>(names.size()) - 1;
@@ -152,7 +154,7 @@ class OffsetScript {
     Json expired = Json::array();
     for (const auto& [tp, unused] : before)
       if (!coordinator_.committed(group(step)).contains(tp)) expired.push_back(text(tp));
-    std::sort(expired.begin(), expired.end());
+    std::ranges::sort(expired);
     return expired;
   }
 
@@ -264,7 +266,7 @@ class OffsetScript {
   }
 
   GroupId group(const Json& step) const {
-    const auto at = std::find(names_.groups.begin(), names_.groups.end(), step.at("group").get<std::string>());
+    const auto at = std::ranges::find(names_.groups, step.at("group").get<std::string>());
     return GroupId{static_cast<std::int32_t>(at - names_.groups.begin())};
   }
   static Generation generation(const Json& step) { return Generation{std::max(-1, step.value("generation", -1))}; }
@@ -295,8 +297,8 @@ bool has_oversized_metadata(const Json& golden_case, const Json& step) {
   const Json& limit = golden_case.at("config").at("offset_metadata_max_size");
   const auto partitions = step.find("partitions");
   return partitions != step.end() && partitions->is_object() &&
-         std::any_of(partitions->begin(), partitions->end(),
-                     [&](const Json& entry) { return entry.value("metadata_length", 0) > limit.get<int>(); });
+         std::ranges::any_of(*partitions,
+                             [&](const Json& entry) { return entry.value("metadata_length", 0) > limit.get<int>(); });
 }
 
 /// Whether the step replays a record with a commit time other than the step's time.
@@ -307,7 +309,7 @@ bool written_before(const Json& step) {
   return record.value("commit_ts", step.at("t")) != step.at("t");
 }
 /// OffsetCommit before version 5 can set the retention time of an offset. The Java clients do not use that.
-bool has_expiry_time(const Json& step) { return step.dump().find("expire_ts") != std::string::npos; }
+bool has_expiry_time(const Json& step) { return step.dump().contains("expire_ts"); }
 
 /// A case is checked up to the first step that has no counterpart in the simulator.
 bool has_counterpart(const Json& golden_case, const Json& step, bool members) {
@@ -346,7 +348,7 @@ Verdict judge_offsets(const Json& golden_case) {
     if (!has_counterpart(golden_case, step, members) || !comparison.passed()) break;
     if (is_obsolete_rejection(step)) continue;
     const std::string op = step.at("op").get<std::string>();
-    const std::string where = "step " + std::to_string(number++) + " (" + op + ") ";
+    const std::string where = fmt::format("step {} ({}) ", number++, op);
     if (op == "set_state")
       for (const Json& group : step.at("groups")) {
         script.reach_state(group);
@@ -377,8 +379,7 @@ Verdict judge_offsets(const Json& golden_case) {
       // The simulator always requires stable offsets, and one partition with an open transaction fails the whole
       // request.
       const bool held = !seen.empty() && seen.front().contains("error");
-      const bool open =
-          std::any_of(expected.begin(), expected.end(), [](const Json& p) { return p.contains("error"); });
+      const bool open = std::ranges::any_of(expected, [](const Json& p) { return p.contains("error"); });
       if (held || open)
         comparison.same(where, open || step.at("require_stable") == false, held);
       else
@@ -386,7 +387,7 @@ Verdict judge_offsets(const Json& golden_case) {
     }
     if (op == "cleanup_expired_offsets") {
       Json expired = step.at("expect").value("writes", Json::array());
-      std::sort(expired.begin(), expired.end());
+      std::ranges::sort(expired);
       const Json seen = script.sweep(step);
       comparison.same(where, expired.size(), seen.size());
       if (step.at("expect").value("all_expired", false)) break;  // The simulator also deletes the empty group.
@@ -401,7 +402,7 @@ Verdict judge_offsets(const Json& golden_case) {
 template <class Test>
 bool any_group(const Json& golden_case, Test&& test) {
   return any_step(golden_case, [&](const Json& step) {
-    return step.at("op") == "set_state" && std::any_of(step.at("groups").begin(), step.at("groups").end(), test);
+    return step.at("op") == "set_state" && std::ranges::any_of(step.at("groups"), test);
   });
 }
 

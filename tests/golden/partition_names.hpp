@@ -18,7 +18,7 @@ inline const std::vector<std::string> kMemberStates = {"STABLE", "UNREVOKED_PART
 class PartitionNames {
  public:
   TopicId topic(const std::string& name) {
-    const auto index = std::find(names_.begin(), names_.end(), name) - names_.begin();
+    const auto index = std::ranges::find(names_, name) - names_.begin();
     if (index == std::ssize(names_)) names_.push_back(name);
     return TopicId{static_cast<std::int32_t>(index)};
   }
@@ -27,7 +27,7 @@ class PartitionNames {
   std::vector<TopicId> topics(const Json& list) {
     std::vector<TopicId> ids;
     for (const Json& entry : list) ids.push_back(topic(entry.get<std::string>()));
-    std::sort(ids.begin(), ids.end());
+    std::ranges::sort(ids);
     return ids;
   }
   TopicPartition partition(const std::string& text) {
@@ -37,12 +37,12 @@ class PartitionNames {
   Assignment partitions(const Json& list) {
     Assignment assignment;
     for (const Json& entry : list) assignment.push_back(partition(entry.get<std::string>()));
-    std::sort(assignment.begin(), assignment.end());
+    std::ranges::sort(assignment);
     return assignment;
   }
   /// `member` has the fields state, epoch, previous_epoch, assigned and pending_revocation.
   CurrentAssignment current(const Json& member) {
-    const auto state = std::find(kMemberStates.begin(), kMemberStates.end(), member.at("state").get<std::string>());
+    const auto state = std::ranges::find(kMemberStates, member.at("state").get<std::string>());
     CurrentAssignment value{member.at("epoch").get<std::int32_t>(), member.at("previous_epoch").get<std::int32_t>(),
                             static_cast<MemberState>(state - kMemberStates.begin())};
     for (const TopicPartition tp : partitions(member.at("assigned"))) value.assigned.push_back({tp, value.epoch});
@@ -53,7 +53,7 @@ class PartitionNames {
 
   /// Ordered by topic name and partition number, as in the cases.
   Json json(Assignment assignment) const {
-    std::sort(assignment.begin(), assignment.end(), [this](TopicPartition a, TopicPartition b) {
+    std::ranges::sort(assignment, [this](TopicPartition a, TopicPartition b) {
       return a.topic == b.topic ? a.partition < b.partition : name(a.topic) < name(b.topic);
     });
     Json list = Json::array();

@@ -6,6 +6,8 @@
 #include <optional>
 #include <stdexcept>
 
+#include <fmt/format.h>
+
 #include "core/client/producer/accumulator.hpp"
 #include "core/network/exponential_backoff.hpp"
 #include "tests/core/network/steady.hpp"
@@ -61,7 +63,7 @@ class AccumulatorScript {
       const std::string op = event.at("op").get<std::string>();
       appends_ = op == "ready" ? 0 : appends_ + (op == "append" ? 1 : 0);
       if (op == "append" ? appends_ > stale_appends_ : op == "ready") learn_next(i, false);
-      step(op, "event " + std::to_string(i) + ", " + op, event);
+      step(op, fmt::format("event {}, {}", i, op), event);
     }
     return comparison_.verdict();
   }
@@ -100,9 +102,8 @@ class AccumulatorScript {
     }
     if (op == "batch_done") done_.push_back(take(event.at("batch")));
     if (op == "deallocate") {
-      const auto found = std::find_if(done_.begin(), done_.end(), [&](const ProducerBatch& batch) {
-        return batch.partition == partition(event.at("tp"));
-      });
+      const auto found = std::ranges::find_if(
+          done_, [&](const ProducerBatch& batch) { return batch.partition == partition(event.at("tp")); });
       if (found == done_.end()) throw std::logic_error{"memory of a batch that is not done"};
       accumulator_.release(found->pool_bytes);
       done_.erase(found);
@@ -135,8 +136,7 @@ class AccumulatorScript {
            description.starts_with("none") ? BrokerId{} : BrokerId{node_of(std::stoi(description)).value()},
            epoch == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(description.substr(epoch + 1))}});
     }
-    std::sort(reply.partitions.begin(), reply.partitions.end(),
-              [](const auto& a, const auto& b) { return a.partition < b.partition; });
+    std::ranges::sort(reply.partitions, [](const auto& a, const auto& b) { return a.partition < b.partition; });
     core::Steps steps;
     Turn turn = steps.at(refreshes_ += 3'600'000);  // The metadata has its own clock in this script.
     core::NetworkClient network{0, ClientConfig{}, 5};
@@ -151,7 +151,7 @@ class AccumulatorScript {
     const auto available = metadata_.available(kTopic);
     choices_.places.clear();
     for (const std::int32_t number : order_) {
-      const auto found = std::find(available.begin(), available.end(), to_simulated(number));
+      const auto found = std::ranges::find(available, to_simulated(number));
       if (found != available.end()) choices_.places.push_back(static_cast<std::size_t>(found - available.begin()));
     }
   }
@@ -160,7 +160,7 @@ class AccumulatorScript {
   /// adaptive partitioner is an exception: Java then uses numeric order, and drains are compared without their order.
   std::int32_t to_simulated(std::int32_t number) const {
     if (config_.partitioner_adaptive) return number;
-    const auto found = std::find(order_.begin(), order_.end(), number);
+    const auto found = std::ranges::find(order_, number);
     return found == order_.end() ? number : static_cast<std::int32_t>(found - order_.begin());
   }
   std::int32_t to_recorded(std::int32_t place) const {
@@ -236,8 +236,8 @@ class AccumulatorScript {
       std::vector<ProducerBatch> batches = accumulator_.drain(node_of(integer(node)), metadata_, nullptr, now_);
       Json& list = seen[std::to_string(integer(node))] = described(batches);
       if (config_.partitioner_adaptive) {
-        std::sort(list.begin(), list.end());
-        std::sort(expected[std::to_string(integer(node))].begin(), expected[std::to_string(integer(node))].end());
+        std::ranges::sort(list);
+        std::ranges::sort(expected[std::to_string(integer(node))]);
       }
       for (ProducerBatch& batch : batches) drained_.push_back(std::move(batch));
     }
@@ -257,8 +257,8 @@ class AccumulatorScript {
     return list;
   }
   ProducerBatch take(const Json& batch) {
-    const auto found = std::find_if(drained_.begin(), drained_.end(),
-                                    [&](const ProducerBatch& held) { return described(held) == batch; });
+    const auto found =
+        std::ranges::find_if(drained_, [&](const ProducerBatch& held) { return described(held) == batch; });
     if (found == drained_.end()) throw std::logic_error{"nobody holds " + batch.dump()};
     ProducerBatch taken = std::move(*found);
     drained_.erase(found);

@@ -44,7 +44,7 @@ inline std::vector<std::int32_t> hashed_order(const std::string& topic, std::siz
   };
   std::vector<std::int32_t> order(count);
   for (std::size_t i = 0; i < count; ++i) order[i] = static_cast<std::int32_t>(i);
-  std::stable_sort(order.begin(), order.end(), [&](std::int32_t a, std::int32_t b) { return slot(a) < slot(b); });
+  std::ranges::stable_sort(order, [&](std::int32_t a, std::int32_t b) { return slot(a) < slot(b); });
   return order;
 }
 

@@ -1,11 +1,14 @@
 // producer.jsonl, kind "sender": requests, retries, expiry and epochs of producers with and without idempotence
 // (P-12..P-42). The sender thread must run only when the case says so. The script pauses and resumes it by sending an
 // oversized record, with or without announcing that more records follow.
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
 #include <stdexcept>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "core/client/producer.hpp"
 #include "tests/core/network/steady.hpp"
@@ -45,7 +48,7 @@ class SenderScript {
     for (std::size_t i = 0; i < events.size() && comparison_.passed(); ++i) {
       const Json& event = events[i];
       now_ = kBegin + ms(event.at("t"));
-      const std::string op = event.at("op").get<std::string>(), where = "event " + std::to_string(i) + ", " + op;
+      const std::string op = event.at("op").get<std::string>(), where = fmt::format("event {}, {}", i, op);
       if (op == "append") append(event);
       if (op == "run_once") {
         look_ahead(i);
@@ -91,7 +94,7 @@ class SenderScript {
   }
 
   std::int32_t place_of(const std::string& partition) const {
-    const auto found = std::find(order_.begin(), order_.end(), number_of(partition));
+    const auto found = std::ranges::find(order_, number_of(partition));
     return static_cast<std::int32_t>(found - order_.begin());
   }
   std::string name_of(TopicPartition tp) const {
@@ -247,8 +250,7 @@ class SenderScript {
            node_of(std::stoi(leader.get<std::string>())),
            epoch == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(description.substr(epoch + 1))}});
     }
-    std::sort(reply.partitions.begin(), reply.partitions.end(),
-              [](const auto& a, const auto& b) { return a.partition < b.partition; });
+    std::ranges::sort(reply.partitions, [](const auto& a, const auto& b) { return a.partition < b.partition; });
     return reply;
   }
 

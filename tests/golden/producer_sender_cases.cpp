@@ -1,4 +1,5 @@
 // producer.jsonl, kind "sender": the predicates that select the skipped cases, and accessors for the other cases.
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -87,11 +88,10 @@ class InFlightTracker {
       if (partitions != request.partitions) return false;
     }
     const Json& effects = nested_events(nested);  // Batches that expired earlier have no events.
-    return std::all_of(effects.begin(), effects.end(), [&](const Json& effect) {
+    return std::ranges::all_of(effects, [&](const Json& effect) {
       if (!effect.contains("batch")) return true;
       const Json batch = with_creation_time(effect.at("batch"));
-      return std::any_of(request.batches.begin(), request.batches.end(),
-                         [&](const Json& sent) { return is_same(sent, batch); });
+      return std::ranges::any_of(request.batches, [&](const Json& sent) { return is_same(sent, batch); });
     });
   }
   Json with_creation_time(Json batch) const {

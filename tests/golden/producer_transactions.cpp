@@ -23,8 +23,8 @@ const Json& nested(const Json& event) {
 
 template <class Predicate>
 bool any_event(const Json& events, Predicate predicate) {
-  return std::any_of(events.begin(), events.end(),
-                     [&](const Json& event) { return predicate(event) || any_event(nested(event), predicate); });
+  return std::ranges::any_of(
+      events, [&](const Json& event) { return predicate(event) || any_event(nested(event), predicate); });
 }
 
 ErrorCode transaction_error(const Json& text) {
@@ -243,7 +243,7 @@ class ProducerScript {
       identity(add->transactions.front());
       std::vector<TopicId> topics;
       for (const TopicPartition tp : add->transactions.front().partitions) topics.push_back(tp.topic);
-      topics.erase(std::unique(topics.begin(), topics.end()), topics.end());
+      topics.erase(std::ranges::unique(topics).begin(), topics.end());
       fields.push_back(topics.size());
     }
     if (const auto* offsets = get_if<AddOffsetsToTxnRequest>(&next.request)) identity(*offsets);
@@ -279,7 +279,7 @@ bool no_transactions(const Json& golden_case) {
 }
 bool sets_state_directly(const Json& golden_case) {
   const Json& events = golden_case.at("events");
-  return std::any_of(events.begin(), events.end(), [](const Json& event) { return event.at("op") == "state"; });
+  return std::ranges::any_of(events, [](const Json& event) { return event.at("op") == "state"; });
 }
 // This AddOffsetsToTxn error was abortable in the recorded version and is fatal in 4.3.
 bool answer_has_changed(const Json& golden_case) {

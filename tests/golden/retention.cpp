@@ -27,7 +27,7 @@ core::Log log_of(const Json& segments) {
 
 TopicConfig retention_config(const Json& settings) {
   TopicConfig config;
-  config.deletes = settings.at("cleanup.policy").get<std::string>().find("delete") != std::string::npos;
+  config.deletes = settings.at("cleanup.policy").get<std::string>().contains("delete");
   config.retention_bytes = integer(settings.at("retention.bytes"));
   const std::int64_t ms = integer(settings.at("retention.ms"));
   config.retention = ms < 0 ? kNever.time_since_epoch() : Duration{ms * 1'000'000};

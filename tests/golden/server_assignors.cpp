@@ -22,9 +22,8 @@ Verdict judge_server_assignor(const std::string& assignor, const Json& input) {
     if (entry.contains("instance")) member.instance_id = entry.at("instance").get_ref<const std::string&>();
     if (entry.at("subscribed") != members.front().at("subscribed")) given.homogeneous = false;
     for (const TopicId topic : member.topics) given.partition_counts[topic] = counts.at(topic);
-    std::erase_if(member.previous, [&member](TopicPartition tp) {
-      return !std::binary_search(member.topics.begin(), member.topics.end(), tp.topic);
-    });
+    std::erase_if(member.previous,
+                  [&member](TopicPartition tp) { return !std::ranges::binary_search(member.topics, tp.topic); });
     given.members.push_back(std::move(member));
   }
   const core::TargetAssignments targets =

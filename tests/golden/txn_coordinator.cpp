@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "core/transaction/coordinator.hpp"
 #include "tests/golden/compare.hpp"
 
@@ -122,7 +124,7 @@ class Script {
     stopped_ = repeats_last_epoch(step) || loses_leadership_while_completing(step);
     if (stopped_) return;
     epoch_ = step.value("epoch", -1);
-    compare(step.at("expect"), step.value("error", "") == "NONE", "step " + std::to_string(number) + " " + op);
+    compare(step.at("expect"), step.value("error", "") == "NONE", fmt::format("step {} {}", number, op));
   }
 
  private:
@@ -305,8 +307,8 @@ Verdict judge_transitions(const Json& golden_case) {
     for (int to = 0; to < kStates; ++to)
       if (core::is_valid_transition(static_cast<TransactionState>(from), static_cast<TransactionState>(to)))
         seen.push_back({name(static_cast<TransactionState>(from)), name(static_cast<TransactionState>(to))});
-  std::sort(expected.begin(), expected.end());
-  std::sort(seen.begin(), seen.end());
+  std::ranges::sort(expected);
+  std::ranges::sort(seen);
   return {expected.dump(), seen.dump()};
 }
 

@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/files/stored_figures.hpp"
@@ -26,7 +28,7 @@ std::string figures_of_version_1(const std::string& members) {
   folder.write(R"({"schema_version": 1, )" + members + "}", "result.json");
   std::string text;
   for (const FigureValue& value : stored_figures(StoredRun{folder.path()}.result()))
-    text += figure_call(value.figure, value.client) + " " + std::to_string(value.amount) + "; ";
+    text += fmt::format("{} {}; ", figure_call(value.figure, value.client), value.amount);
   return text;
 }
 
@@ -78,7 +80,7 @@ TEST_CASE("released: each variant keeps its replication delay", "[released][stor
   const std::string text =
       "cluster: { host: { replication.delay: 20ms } }\nvariants: { a: {}, b: { cluster.host.replication.delay: 0s } }";
   const older::ConvertedScenario converted = older::convert_scenario(text, {}, false);
-  CHECK(converted.text.find("delay") == std::string::npos);
+  CHECK(!converted.text.contains("delay"));
   CHECK(converted.replication_delays == Delays{{"", "20ms"}, {"b", "0s"}});
   CHECK(older::convert_scenario(text, {"replication.delay=1ms"}, false).replication_delays == Delays{{"", "1ms"}});
 }

@@ -51,7 +51,7 @@ bool is_removed(const std::string& field) {
         ".story[].reason", ".warnings[].message", ".clients[].latency_figure", ".clients[].waiting_figure",
         ".clients[].max_waiting", ".clients[].colour", ".clients[].sticky", ".clients[].slow_partitions"})
     if (field.starts_with(start)) return true;
-  return field.find(".rebalances[].pauses") != std::string::npos || field.find(".busy") != std::string::npos;
+  return field.contains(".rebalances[].pauses") || field.contains(".busy");
 }
 
 void converted_fields(const std::string& folder, const std::string& file, std::set<std::string>& paths) {
@@ -136,7 +136,7 @@ TEST_CASE("released: plot reads series/flow.json, and its fields still exist", "
   const std::string directory = GENERATE(result_of("444d4955"), result_of("6fe4a219"));
   const std::string picture = (archive() / "flow.svg").string();
   CHECK(testing::run_cli({"plot", directory, "-o", picture}).code == exit_code::holds);
-  CHECK(text_of(picture).find(">sends that failed: 5<") != std::string::npos);
+  CHECK(text_of(picture).contains(">sends that failed: 5<"));
   std::set<std::string> wanted, present;
   converted_fields(directory + "/acks-all", "series/flow.json", wanted);
   fields(nlohmann::json::parse(text_of(fresh() + "/acks-all/series/flow.json")), "", present);
@@ -148,7 +148,7 @@ TEST_CASE("released: plot reads series/pictures.json, and its fields still exist
   const std::string picture = (archive() / "pauses.svg").string();
   const testing::CliResult plotted = testing::run_cli({"plot", directory, "--plot", "pauses", "-o", picture});
   CHECK(plotted.code == exit_code::holds);
-  CHECK(text_of(picture).find(">JoinGroup<") != std::string::npos);
+  CHECK(text_of(picture).contains(">JoinGroup<"));
   std::set<std::string> wanted, present;
   converted_fields(directory + "/acks-all", "series/pictures.json", wanted);
   fields(nlohmann::json::parse(text_of(fresh() + "/acks-all/series/pictures.json")), "", present);
@@ -207,10 +207,10 @@ TEST_CASE("released: a focused or partial result opens and keeps its mark", "[re
     fs::copy(stored, copy, fs::copy_options::recursive);
     const std::string mark = kind == "focused" ? no_load : "partial result: " + stopped;
     CHECK(testing::run_cli({"report", copy}).code == exit_code::holds);
-    CHECK(text_of(copy + "/report.html").find(mark) != std::string::npos);
+    CHECK(text_of(copy + "/report.html").contains(mark));
     CHECK(testing::run_cli({"plot", copy, "-o", copy + "/slide.svg"}).code == exit_code::holds);
-    CHECK(text_of(copy + "/slide.svg").find(kind) != std::string::npos);
-    if (!has_estimates) CHECK(text_of(copy + "/slide.svg").find("estimated") == std::string::npos);
+    CHECK(text_of(copy + "/slide.svg").contains(kind));
+    if (!has_estimates) CHECK(!text_of(copy + "/slide.svg").contains("estimated"));
     CHECK(testing::run_cli({"state", copy, "--at", "5s"}).code == exit_code::holds);
     CHECK(testing::run_cli({"why", copy, "--seeds", "0"}).code == exit_code::holds);
     CHECK(testing::run_cli({"compare", copy, stored}).code == exit_code::holds);

@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "tests/support/catch.hpp"
@@ -36,19 +38,19 @@ void check_answers(QuizLesson& lesson, std::uint64_t seed) {
     // The text of a lesson rests on its expectations.
     for (const auto& line : runs.back().expectations)
       if (!line.holds)
-        lesson.wrong += lesson.file + " " + variant->variant + ", seed " + std::to_string(seed) + ": " + line.text +
-                        ": " + line.value + "\n";
+        lesson.wrong +=
+            fmt::format("{} {}, seed {}: {}: {}\n", lesson.file, variant->variant, seed, line.text, line.value);
   }
   for (std::size_t i = 0; i < lesson.variants.front()->ask.size(); ++i) {
     std::vector<Result> results;
     for (std::size_t v = 0; v < runs.size(); ++v)
       if (lesson.variants[v]->ask[i].concerns(lesson.variants[v]->variant)) results.push_back(runs[v]);
     if (right_answers(results, i).size() == 1) continue;
-    lesson.wrong += lesson.file + ", seed " + std::to_string(seed) + ": " + results.front().asked[i].question + "\n";
+    lesson.wrong += fmt::format("{}, seed {}: {}\n", lesson.file, seed, results.front().asked[i].question);
     for (const Result& result : results)
       for (const AnswerResult& answer : result.asked[i].answers)
         for (const auto& [line, value] : answer.figures)
-          lesson.wrong += "  " + std::string{answer.holds ? "right" : "wrong"} + ": " + line + ": " + value + "\n";
+          lesson.wrong += fmt::format("  {}: {}: {}\n", answer.holds ? "right" : "wrong", line, value);
   }
 }
 

@@ -20,7 +20,7 @@ TEST_CASE("groups, transactions and logs keep Kafka's rules", "[table]") {
   const std::filesystem::path rules{KAFKASIM_SOURCE_DIR "/tests/scenarios/rules"};
   for (const auto& file : std::filesystem::recursive_directory_iterator{rules})
     if (file.is_regular_file()) files.push_back(file.path());
-  std::sort(files.begin(), files.end());
+  std::ranges::sort(files);
   REQUIRE(files.size() > 30);
   std::erase_if(files, [](const auto& file) { return !testing::runs_row(file.filename().string(), 4); });
   for (const std::filesystem::path& file : files) DYNAMIC_SECTION(file.lexically_relative(rules).string()) {
@@ -30,7 +30,7 @@ TEST_CASE("groups, transactions and logs keep Kafka's rules", "[table]") {
       text << std::ifstream{file}.rdbuf();
       for (const Diagnostic& diagnostic : loaded.diagnostics) {
         const std::string setting = diagnostic.message.substr(0, diagnostic.message.find(' '));
-        if (text.str().find("# warning: " + setting + "\n") == std::string::npos) CHECK(diagnostic.message == "");
+        if (!text.str().contains("# warning: " + setting + "\n")) CHECK(diagnostic.message == "");
       }
       REQUIRE_FALSE(loaded.scenarios.empty());
       for (const Scenario& scenario : loaded.scenarios)

@@ -4,6 +4,9 @@
 #include <map>
 #include <sstream>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
@@ -16,7 +19,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-void add(Words& to, const Words& more) { to.insert(to.end(), more.begin(), more.end()); }
+void add(Words& to, const Words& more) { to.append_range(more); }
 
 // The arguments that the scenario offers for each kind of parameter in a signature.
 std::map<std::string, Words> arguments_of(const Scenario& scenario) {
@@ -93,10 +96,9 @@ Words calls(const std::string& name, const std::string& signature, std::map<std:
   }
   Words found;
   for (std::size_t i = 0; i < count; ++i) {
-    std::string call = name + "(";
-    for (std::size_t p = 0; p < parameters.size(); ++p)
-      call += (p > 0 ? ", " : "") + (*parameters[p])[i % parameters[p]->size()];
-    found.push_back(call + ") != none");
+    std::vector<std::string> chosen;
+    for (const auto& values : parameters) chosen.push_back((*values)[i % values->size()]);
+    found.push_back(fmt::format("{}({}) != none", name, fmt::join(chosen, ", ")));
   }
   return found;
 }
@@ -115,13 +117,13 @@ std::vector<std::string> all_metric_calls(const Scenario& scenario) {
         for (const bool optional : {false, true})
           add(lines, calls(std::string{row.name}, signature, arguments, optional));
     }
-  std::sort(lines.begin(), lines.end());
-  lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
+  std::ranges::sort(lines);
+  lines.erase(std::ranges::unique(lines).begin(), lines.end());
   // A share group has only some of the metrics of a consumer group.
   std::erase_if(lines, [&](const std::string& line) {
     std::vector<Diagnostic> errors;
     compile_condition(line, {}, scenario, errors, false);
-    return render(errors, false).find("not defined for the share group") != std::string::npos;
+    return render(errors, false).contains("not defined for the share group");
   });
   // A list that is never absent cannot be compared with `none`.
   for (std::string& line : lines) {

@@ -41,13 +41,13 @@ std::vector<PatternStep> read_pattern(const std::string& pattern) {
 }
 
 bool value_matches(const nlohmann::json& value, const std::string& wanted) {
-  if (value.is_array() && wanted.find('+') != std::string::npos) {
+  if (value.is_array() && wanted.contains('+')) {
     const std::vector<std::string> items = split_at(wanted, "+");
     return items.size() == value.size() &&
-           std::all_of(items.begin(), items.end(), [&](const auto& item) { return value_matches(value, item); });
+           std::ranges::all_of(items, [&](const auto& item) { return value_matches(value, item); });
   }
   if (value.is_array())
-    return std::any_of(value.begin(), value.end(), [&](const auto& item) { return value_matches(item, wanted); });
+    return std::ranges::any_of(value, [&](const auto& item) { return value_matches(item, wanted); });
   if (value.is_number()) {
     const std::vector<std::string> range = split_at(wanted, "..");
     return value.get<double>() >= std::stod(range.front()) && value.get<double>() <= std::stod(range.back());
@@ -70,17 +70,16 @@ bool occurs_in(const nlohmann::json& value, std::span<const PatternStep> steps) 
   if (steps.empty()) return true;
   if (!value.is_structured()) return false;
   const PatternStep& step = steps.front();
-  const bool matches = std::all_of(step.begin(), step.end(), [&](const auto& term) { return has_term(value, term); });
+  const bool matches = std::ranges::all_of(step, [&](const auto& term) { return has_term(value, term); });
   if (matches && occurs_in(value, steps.subspan(1))) return true;
-  return std::any_of(value.begin(), value.end(), [&](const auto& part) { return occurs_in(part, steps); });
+  return std::ranges::any_of(value, [&](const auto& part) { return occurs_in(part, steps); });
 }
 
 // Whether each of the patterns that " & " joins occurs in `value`. A pattern about messages ignores `skipped`.
 bool all_occur_in(nlohmann::json value, const std::string& patterns, const char* skipped) {
   if (value.is_object()) value.erase(skipped);
   const std::vector<std::string> parts = split_at(patterns, " & ");
-  return std::all_of(parts.begin(), parts.end(),
-                     [&](const auto& part) { return occurs_in(value, read_pattern(part)); });
+  return std::ranges::all_of(parts, [&](const auto& part) { return occurs_in(value, read_pattern(part)); });
 }
 
 std::vector<std::string> sides_of(const std::string& pattern) {

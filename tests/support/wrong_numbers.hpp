@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {
@@ -36,8 +38,7 @@ inline std::optional<std::int64_t> repeated_figure(const Finding& finding, const
 inline std::vector<std::string> wrong_numbers(const Result& result) {
   std::vector<std::string> wrong;
   const auto compare = [&](const std::string& what, std::int64_t stated, std::int64_t metric) {
-    if (stated != metric)
-      wrong.push_back(what + ": " + std::to_string(stated) + " instead of " + std::to_string(metric));
+    if (stated != metric) wrong.push_back(fmt::format("{}: {} instead of {}", what, stated, metric));
   };
   for (const Finding& finding : result.findings)
     if (const std::optional<std::int64_t> figure = repeated_figure(finding, result))

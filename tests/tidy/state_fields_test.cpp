@@ -56,13 +56,13 @@ Names declared(std::string statement) {
       R"(^\s*(using|typedef|friend|static|template|explicit|enum\b[^{]*$|struct\b[^{]*$|class\b[^{]*$)\b)"};
   static const std::regex type{R"(^\s*(enum|struct|class)\b[^{]*\{\})"}, name{R"((\w+)\s*(\[[^\]]*\]|:\s*\d+)?\s*$)"};
   while (std::regex_search(statement, access)) statement = std::regex_replace(statement, access, "");
-  if (std::regex_search(statement, not_a_member) || statement.find(" operator=") != std::string::npos) return {};
+  if (std::regex_search(statement, not_a_member) || statement.contains(" operator=")) return {};
   statement = std::regex_replace(statement, type, "type");
   for (std::string before; before != statement;) {
     before = statement;
     statement = std::regex_replace(statement, template_arguments, "");
   }
-  if (statement.substr(0, statement.find_first_of("={")).find("()") != std::string::npos) return {};  // a function
+  if (statement.substr(0, statement.find_first_of("={")).contains("()")) return {};  // a function
   Names names;
   std::istringstream parts{statement};
   for (std::string part; std::getline(parts, part, ',');) {
@@ -100,8 +100,8 @@ void read_class(const std::string& code, std::size_t open, const std::string& na
     } else if (code[i] == '{') {
       const std::size_t last = closing(code, i);
       if (std::regex_search(statement, parts, begins_class)) read_class(code, i, name + "::" + parts[3].str(), found);
-      if (statement.find("each_field") != std::string::npos) current.custom_visitor = code.substr(i, last - i);
-      const bool body = std::regex_search(statement, ends_head) || statement.find("() :") != std::string::npos;
+      if (statement.contains("each_field")) current.custom_visitor = code.substr(i, last - i);
+      const bool body = std::regex_search(statement, ends_head) || statement.contains("() :");
       i = last;
       const std::size_t next = code.find_first_not_of(" \n", i + 1);
       if (body && code[next] != ',' && code[next] != '{')
@@ -134,11 +134,9 @@ std::vector<StateClass> classes_of(const std::string& text) {
 
 std::string listing_errors(const StateClass& state_class) {
   std::string errors;
-  const auto has = [](const Names& names, const std::string& name) {
-    return std::find(names.begin(), names.end(), name) != names.end();
-  };
+  const auto has = [](const Names& names, const std::string& name) { return std::ranges::contains(names, name); };
   for (const std::string& member : state_class.members)
-    if (!has(state_class.listed, member) && state_class.custom_visitor.find(member) == std::string::npos)
+    if (!has(state_class.listed, member) && !state_class.custom_visitor.contains(member))
       errors += state_class.name + "::" + member + " is neither in FIELDS nor in NOT_STATE\n";
   for (const std::string& name : state_class.listed)
     if (!has(state_class.members, name)) errors += state_class.name + " lists " + name + ", which is no member of it\n";

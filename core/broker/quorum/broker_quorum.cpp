@@ -11,9 +11,9 @@ namespace {
 // A replaced controller reports NOT_CONTROLLER for a partition whose epochs are newer than its own.
 bool has_partition_of_newer_controller(const Response& response) {
   const auto* altered = get_if<AlterPartitionResponse>(&response);
-  return altered != nullptr &&
-         std::any_of(altered->partitions.begin(), altered->partitions.end(),
-                     [](const auto& partition) { return partition.error == ErrorCode::NOT_CONTROLLER; });
+  return altered != nullptr && std::ranges::any_of(altered->partitions, [](const auto& partition) {
+           return partition.error == ErrorCode::NOT_CONTROLLER;
+         });
 }
 
 }  // namespace

@@ -76,7 +76,7 @@ class FetchedPartitions {
   }
 
   friend bool operator==(const FetchedPartitions& a, const FetchedPartitions& b) {
-    return a.node_ == b.node_ || std::equal(a.begin(), a.end(), b.begin(), b.end());
+    return a.node_ == b.node_ || std::ranges::equal(a, b);
   }
   NOT_STATE(node_)  // each_field visits its contents instead
   template <class Visitor>

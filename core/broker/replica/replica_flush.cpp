@@ -27,9 +27,8 @@ void ReplicaManager::start_flusher(bool formed, Turn& turn) {
     return;
   }
   const auto& topics = image().topics;
-  const bool has_flush_interval = std::any_of(topics.begin(), topics.end(), [this](const auto& topic) {
-    return topic_config(topic.first).flush_interval != kEndless;
-  });
+  const bool has_flush_interval = std::ranges::any_of(
+      topics, [this](const auto& topic) { return topic_config(topic.first).flush_interval != kEndless; });
   if (has_flush_interval || flusher_repeats(config_))
     turn.out.timer(kFlushTimer, later(turn.now, config_.log_initial_task_delay));
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/protocol/topic_settings.hpp"
 
@@ -34,7 +33,7 @@ void ReplicaManager::replay(const std::vector<MetadataRecord>& records) {
 std::vector<TopicPartition> ReplicaManager::assigned() const {
   std::vector<TopicPartition> here;
   for (const auto& [tp, registration] : image().partitions) {
-    if (has_element(registration.replicas, self_)) here.push_back(tp);
+    if (std::ranges::contains(registration.replicas, self_)) here.push_back(tp);
   }
   return here;
 }
@@ -43,19 +42,20 @@ std::vector<ReplicaManager::Transition> ReplicaManager::apply(const std::vector<
   std::vector<Transition> transitions;
   if (!changed.empty()) ++unrest_;
   for (const TopicPartition tp : changed) {
-    if (has_element(image().partitions.at(tp).replicas, self_) || !disk_.replicas.contains(tp)) continue;
+    if (std::ranges::contains(image().partitions.at(tp).replicas, self_) || !disk_.replicas.contains(tp)) continue;
     remove(tp, turn);
     transitions.push_back({tp, Partition::Role::none, {}, false});
   }
   // The table of partitions grows in linear time only in ascending order, so the stored logs are opened first.
   for (const TopicPartition tp : changed)
-    if (disk_.replicas.contains(tp) && !disk_.offline(tp) && has_element(image().partitions.at(tp).replicas, self_))
+    if (disk_.replicas.contains(tp) && !disk_.offline(tp) &&
+        std::ranges::contains(image().partitions.at(tp).replicas, self_))
       hosted(tp, turn);
   for (const bool leading : {true, false}) {
     for (const TopicPartition tp : changed) {
       const PartitionRegistration* registration = image().partition(tp);
       INVARIANT(registration != nullptr, "a changed partition is in the image");
-      if (!has_element(registration->replicas, self_) || (registration->leader == self_) != leading) continue;
+      if (!std::ranges::contains(registration->replicas, self_) || (registration->leader == self_) != leading) continue;
       if (disk_.offline(tp)) continue;
       Partition& partition = hosted(tp, turn);
       disturb(tp, turn);
@@ -99,7 +99,7 @@ void ReplicaManager::remove_strays(Turn& turn) {
   std::vector<TopicPartition> strays;
   for (const auto& [tp, stored] : disk_.replicas) {
     const PartitionRegistration* registration = image().partition(tp);
-    if (registration != nullptr && !has_element(registration->replicas, self_)) strays.push_back(tp);
+    if (registration != nullptr && !std::ranges::contains(registration->replicas, self_)) strays.push_back(tp);
   }
   for (const TopicPartition tp : strays) remove(tp, turn);
 }
@@ -203,7 +203,7 @@ void ReplicaManager::check_isr(Turn& turn) {
   for (auto& [tp, partition] : partitions_) {
     if (!partition.is_leader() || !partition.check_isr(view(turn))) continue;
     for (const BrokerId follower : partition.isr())
-      if (!has_element(partition.pending()->isr, follower))
+      if (!std::ranges::contains(partition.pending()->isr, follower))
         turn.out.note(Decided{.decision = Decision::follower_lagged,
                               .partition = tp,
                               .broker = follower,

@@ -16,7 +16,7 @@ BrokerId closest_replica(const Partition& leader, const std::string& rack, Offse
   Rank best{};
   BrokerId chosen;
   for (const auto& [id, follower] : leader.followers()) {
-    const bool in_sync = std::find(leader.isr().begin(), leader.isr().end(), id) != leader.isr().end();
+    const bool in_sync = std::ranges::contains(leader.isr(), id);
     if (!in_sync || !in_rack(id) || follower.log_end < fetch_offset || follower.log_start > fetch_offset) continue;
     const Rank rank{follower.log_end,
                     std::chrono::duration_cast<std::chrono::milliseconds>(follower.last_caught_up.time_since_epoch()),

@@ -1,7 +1,8 @@
 // Applies the replication quotas to the fetches of followers, on the leader and on the follower (R2.8, OP-7).
 
-#include "core/base/has_element.hpp"
 #include "core/broker/replica/replica_manager.hpp"
+
+#include <algorithm>
 
 namespace kafkasim::core {
 namespace {
@@ -23,7 +24,7 @@ void ReplicaManager::follow_throttles(TopicId topic, const Turn& turn) {
 bool ReplicaManager::leader_throttles(const Partition& partition, const FetchRequest::Partition& part,
                                       BrokerId follower, Turn& turn) {
   const TopicPartition tp = part.partition;
-  if (!throttles_ || !partition.is_leader() || has_element(partition.isr(), follower) ||
+  if (!throttles_ || !partition.is_leader() || std::ranges::contains(partition.isr(), follower) ||
       !partition.settings().topic.leader_throttled.contains(tp.partition, self_))
     return false;
   const ReplicationQuota::Rates rates = leader_quota_.measure(turn.now, config_);
@@ -44,7 +45,7 @@ void ReplicaManager::record_sent(const FetchResponse& response, BrokerId followe
     if (replica == nullptr || !replica->settings().topic.leader_throttled.contains(answer.partition.partition, self_))
       continue;
     bytes += answer.sent_bytes();
-    if (has_element(replica->isr(), follower)) in_sync_bytes += answer.sent_bytes();
+    if (std::ranges::contains(replica->isr(), follower)) in_sync_bytes += answer.sent_bytes();
   }
   leader_quota_.record(bytes, in_sync_bytes, turn.now, config_);
 }
@@ -68,7 +69,7 @@ bool ReplicaManager::follower_throttles(const Partition& partition, Turn& turn) 
 bool ReplicaManager::has_no_lag(TopicPartition tp) const {
   if (const auto known = caught_up_.find(tp); known != caught_up_.end()) return known->second;
   const PartitionRegistration* registration = image().partition(tp);
-  return registration != nullptr && has_element(registration->isr, self_);
+  return registration != nullptr && std::ranges::contains(registration->isr, self_);
 }
 
 void ReplicaManager::record_received(const Partition& partition, const FetchResponse::Partition& response,

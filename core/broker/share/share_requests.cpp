@@ -87,7 +87,7 @@ std::int64_t SharePartitionManager::acquirable_bytes(SharePartitionKey key, cons
 
 bool SharePartitionManager::has_min_bytes(const PendingRequest& request, const ShareContext& context) {
   std::int64_t bytes = 0;
-  return std::any_of(request.awaited.begin(), request.awaited.end(), [&](TopicPartition tp) {
+  return std::ranges::any_of(request.awaited, [&](TopicPartition tp) {
     bytes += acquirable_bytes({request.session.group, tp}, context);
     return bytes >= request.fetch->min_bytes;
   });

@@ -34,7 +34,7 @@ void TransactionVerifier::verify(HeldRequest&& held, Verification&& verification
   pending_.emplace(number, Pending{std::move(held), std::move(verification.transaction)});
   if (!verification.coordinator.known()) return settle(number, ErrorCode::COORDINATOR_NOT_AVAILABLE, turn);
   Numbers& waiting = waiting_[verification.coordinator];
-  const auto same_id = std::find_if(waiting.begin(), waiting.end(), [&](std::uint64_t waiting_number) {
+  const auto same_id = std::ranges::find_if(waiting, [&](std::uint64_t waiting_number) {
     return pending_.at(waiting_number).transaction.transactional_id == id;
   });
   if (same_id != waiting.end()) {  // one entry for each transactional id: the newer request wins

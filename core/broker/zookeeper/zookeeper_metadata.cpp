@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/broker/broker.hpp"
 #include "core/broker/zookeeper/zookeeper_mode.hpp"
 #include "core/controller/admin_changes.hpp"
@@ -102,7 +101,7 @@ void ZooKeeperMode::update_metadata(Broker& broker, const UpdateMetadataRequest&
       cache.topics[tp.topic] = update.topics.at(tp.topic);
       has_new_topic = true;
     }
-    if (request.complete && broker.disk().replicas.contains(tp) && !has_element(partition.replicas, id_))
+    if (request.complete && broker.disk().replicas.contains(tp) && !std::ranges::contains(partition.replicas, id_))
       strays.push_back(tp);
   }
   ++cache.end;
@@ -210,7 +209,7 @@ void ZooKeeperMode::on_isr_written(Broker& broker, const ZooKeeperOperationRespo
   std::vector<AlterPartitionResponse::Partition> results = std::exchange(isr_changes_, {});
   for (AlterPartitionResponse::Partition& result : results) {
     broker.replicas_.alter_partition().forget(result.partition);
-    if (!std::binary_search(response.conflicts.begin(), response.conflicts.end(), result.partition)) continue;
+    if (!std::ranges::binary_search(response.conflicts, result.partition)) continue;
     const Partition* replica = broker.partition(result.partition);
     const bool is_unknown = repeated && replica != nullptr && result.isr.size() > replica->isr().size();
     result.error = is_unknown ? ErrorCode::FENCED_LEADER_EPOCH : ErrorCode::INVALID_UPDATE_VERSION;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <set>
 #include <string_view>
 
@@ -14,7 +15,7 @@ namespace {
 /// Both arguments are sorted.
 Assignment difference(const Assignment& from, const Assignment& others) {
   Assignment rest;
-  std::set_difference(from.begin(), from.end(), others.begin(), others.end(), std::back_inserter(rest));
+  std::ranges::set_difference(from, others, std::back_inserter(rest));
   return rest;
 }
 
@@ -53,10 +54,9 @@ void ConsumerMembership::on_poll_without_notification(MembershipHost& host) {
 void ConsumerMembership::stop_unsubscribed_topics(MembershipHost& host) {
   subscription_ = host.topics;
   if (releases_partitions_) return;
-  const std::set<TopicId> topics{host.topics.begin(), host.topics.end()};
+  const std::set<TopicId> topics{std::from_range, host.topics};
   for (const TopicPartition tp : host.subscriptions.order()) {
-    const bool revoked =
-        reconciliation_ && std::binary_search(reconciliation_->revoked.begin(), reconciliation_->revoked.end(), tp);
+    const bool revoked = reconciliation_ && std::ranges::binary_search(reconciliation_->revoked, tp);
     host.subscriptions.find(tp)->pending_revocation = revoked || !topics.contains(tp.topic);
   }
 }

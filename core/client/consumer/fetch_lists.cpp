@@ -13,7 +13,7 @@ namespace {
 
 // The number of lower ranks in the list.
 std::size_t index_of_rank(const FetchLists::List& list, std::uint64_t rank) {
-  return static_cast<std::size_t>(std::lower_bound(list.ranks.begin(), list.ranks.end(), rank) - list.ranks.begin());
+  return static_cast<std::size_t>(std::ranges::lower_bound(list.ranks, rank) - list.ranks.begin());
 }
 
 }  // namespace

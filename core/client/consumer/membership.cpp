@@ -4,8 +4,8 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/group/assignor/assignor.hpp"
 
@@ -22,7 +22,7 @@ bool rejoin_at_once(ErrorCode error) {
 /// A member keeps its partitions while it joins if all its assignors allow that (C-38).
 bool cooperative(const ConsumerConfig& config) {
   const auto& names = config.partition_assignment_strategy;
-  return std::all_of(names.begin(), names.end(), [](const std::string& name) {
+  return std::ranges::all_of(names, [](const std::string& name) {
     const Assignor* assignor = find_assignor(name);
     return assignor != nullptr && assignor->cooperative;
   });
@@ -30,17 +30,17 @@ bool cooperative(const ConsumerConfig& config) {
 
 /// Returns the partitions of `from` that are not in `others`, in their original order.
 std::vector<TopicPartition> without(const std::vector<TopicPartition>& from, std::vector<TopicPartition> others) {
-  std::sort(others.begin(), others.end());
+  std::ranges::sort(others);
   std::vector<TopicPartition> rest;
   for (const TopicPartition tp : from)
-    if (!std::binary_search(others.begin(), others.end(), tp)) rest.push_back(tp);
+    if (!std::ranges::binary_search(others, tp)) rest.push_back(tp);
   return rest;
 }
 
 }  // namespace
 
 bool same_topics(const std::vector<TopicId>& a, const std::vector<TopicId>& b) {
-  return a == b || std::set<TopicId>(a.begin(), a.end()) == std::set<TopicId>(b.begin(), b.end());
+  return a == b || std::set<TopicId>(std::from_range, a) == std::set<TopicId>(std::from_range, b);
 }
 
 /// Only newer metadata replaces the snapshot, so an unsubscribed topic stays in it until then
@@ -52,15 +52,15 @@ void ClassicMembership::see_metadata(const ClientMetadata& metadata, const Consu
   snapshot_version_ = metadata.version();
   metadata_snapshot_.clear();
   std::set<TopicId> watched = group_topics_;
-  watched.insert(topics.begin(), topics.end());
+  watched.insert_range(topics);
   for (const TopicId topic : watched) {
     TopicSnapshot& snapshot = metadata_snapshot_[topic];
     snapshot.partitions = metadata.partition_count(topic);
     if (config.client_rack.empty() || !config.client.rules.rack_aware_assignment) continue;
     snapshot.racks = metadata.racks(topic);
     for (std::vector<std::string>& racks : snapshot.racks) {
-      std::sort(racks.begin(), racks.end());
-      racks.erase(std::unique(racks.begin(), racks.end()), racks.end());
+      std::ranges::sort(racks);
+      racks.erase(std::ranges::unique(racks).begin(), racks.end());
     }
   }
 }
@@ -153,8 +153,8 @@ std::optional<AssignmentChange> ClassicMembership::give_up_before_join(Membershi
     return AssignmentChange{std::move(owned), lost, std::nullopt, {}};
   }
   std::vector<TopicPartition> kept;
-  std::copy_if(owned.begin(), owned.end(), std::back_inserter(kept),
-               [&host](TopicPartition tp) { return has_element(host.topics, tp.topic); });
+  std::ranges::copy_if(owned, std::back_inserter(kept),
+                       [&host](TopicPartition tp) { return std::ranges::contains(host.topics, tp.topic); });
   if (kept.size() == owned.size()) return std::nullopt;
   return AssignmentChange{without(owned, kept), false, std::nullopt, std::move(kept)};
 }
@@ -196,8 +196,8 @@ std::optional<AssignmentChange> ClassicMembership::take_assignment(Assignment as
   if (!leader_) assignment_snapshot_.reset();
   group_metadata_ = identity_;
   const std::vector<TopicId>& allowed = host.matching ? *host.matching : host.topics;
-  const bool matches = std::all_of(assignment.begin(), assignment.end(),
-                                   [&allowed](TopicPartition tp) { return has_element(allowed, tp.topic); });
+  const bool matches = std::ranges::all_of(
+      assignment, [&allowed](TopicPartition tp) { return std::ranges::contains(allowed, tp.topic); });
   if (!matches) {
     rejoin_needed_ = true;
     return std::nullopt;
@@ -206,7 +206,7 @@ std::optional<AssignmentChange> ClassicMembership::take_assignment(Assignment as
     previous_ = assignment;
     previous_generation_ = identity_.generation;
   }
-  std::sort(assignment.begin(), assignment.end(), [&host](TopicPartition a, TopicPartition b) {
+  std::ranges::sort(assignment, [&host](TopicPartition a, TopicPartition b) {
     return std::pair{host.catalogue.topic(a.topic), a.partition} <
            std::pair{host.catalogue.topic(b.topic), b.partition};
   });
@@ -228,7 +228,7 @@ std::optional<AssignmentChange> ClassicMembership::take_assignment(Assignment as
 void ClassicMembership::follow_leader(const Assignment& assignment, std::vector<TopicId>& topics) {
   for (const TopicPartition tp : assignment)
     for (std::vector<TopicId>* list : {&topics, &*joined_topics_})
-      if (const auto it = std::lower_bound(list->begin(), list->end(), tp.topic); it == list->end() || *it != tp.topic)
+      if (const auto it = std::ranges::lower_bound(*list, tp.topic); it == list->end() || *it != tp.topic)
         list->insert(it, tp.topic);
 }
 

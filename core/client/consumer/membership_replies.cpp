@@ -85,12 +85,11 @@ void ClassicMembership::joined(JoinGroupResponse&& response, MembershipHost& hos
   group_topics_.clear();
   for (const JoinGroupResponse::Member& member : group_members_) {
     for (const TopicId topic : member.subscription) host.metadata.add_topic(topic);
-    group_topics_.insert(member.subscription.begin(), member.subscription.end());
+    group_topics_.insert_range(member.subscription);
     if (!member.details.rack.empty()) host.metadata.want_racks();
   }
-  const bool others_want_more = std::any_of(group_topics_.begin(), group_topics_.end(), [&host](TopicId topic) {
-    return std::find(host.topics.begin(), host.topics.end(), topic) == host.topics.end();
-  });
+  const bool others_want_more =
+      std::ranges::any_of(group_topics_, [&host](TopicId topic) { return !std::ranges::contains(host.topics, topic); });
   if (others_want_more) host.metadata.ask_at_once();
   stale_metadata_ = host.metadata.stale(host.turn.now) ? host.metadata.version() : -1;
   after_network(host);
@@ -110,7 +109,7 @@ void ClassicMembership::after_network(MembershipHost& host) {
     if (host.metadata.knows(topic))
       topics.push_back(
           {topic, host.catalogue.topic(topic), host.metadata.partition_count(topic), host.metadata.racks(topic)});
-  std::sort(topics.begin(), topics.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
+  std::ranges::sort(topics, [](const auto& a, const auto& b) { return a.name < b.name; });
   see_metadata(host.metadata, host.config, host.topics);
   assignment_snapshot_ = metadata_snapshot_;
   group_members_.clear();

@@ -102,7 +102,7 @@ void LibrdkafkaProducer::pass(Turn& turn) {
 }
 
 bool LibrdkafkaProducer::awaits_broker() const {
-  return metadata_.incomplete() || std::any_of(brokers_.begin(), brokers_.end(), [this](const auto& entry) {
+  return metadata_.incomplete() || std::ranges::any_of(brokers_, [this](const auto& entry) {
            return entry.second.wanted && !network_.connected(entry.first);
          });
 }

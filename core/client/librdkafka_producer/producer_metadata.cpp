@@ -10,9 +10,7 @@ namespace {
 
 constexpr std::int64_t kMetadataRequestTag = -1;
 
-bool is_listed(const std::vector<NodeId>& sorted, NodeId node) {
-  return std::binary_search(sorted.begin(), sorted.end(), node);
-}
+bool is_listed(const std::vector<NodeId>& sorted, NodeId node) { return std::ranges::binary_search(sorted, node); }
 
 NodeId any_of(const std::vector<NodeId>& nodes, Turn& turn) {
   return nodes[turn.choices.below(Choice::least_loaded_node, nodes.size())];
@@ -83,16 +81,14 @@ Instant ProducerMetadata::next_deadline(const NetworkClient& network, Instant no
 // The bootstrap servers count at the start, and again when all brokers have failed.
 std::vector<NodeId> ProducerMetadata::candidates() const {
   std::vector<NodeId> nodes = brokers_;
-  const bool all_failed =
-      std::all_of(brokers_.begin(), brokers_.end(), [this](NodeId node) { return failed_.contains(node); });
-  if (brokers_.empty() || (all_failed && config_.rebootstrap))
-    nodes.insert(nodes.end(), bootstrap_.begin(), bootstrap_.end());
+  const bool all_failed = std::ranges::all_of(brokers_, [this](NodeId node) { return failed_.contains(node); });
+  if (brokers_.empty() || (all_failed && config_.rebootstrap)) nodes.append_range(bootstrap_);
   return nodes;
 }
 
 bool ProducerMetadata::has_connection(const NetworkClient& network) const {
-  return std::any_of(network.connections().begin(), network.connections().end(),
-                     [](const auto& entry) { return entry.second.state == ConnectionState::connected; });
+  return std::ranges::any_of(network.connections(),
+                             [](const auto& entry) { return entry.second.state == ConnectionState::connected; });
 }
 
 // Tries one more broker every half reconnect.backoff.ms, until one of them answers.
@@ -150,7 +146,7 @@ std::vector<Disconnection> ProducerMetadata::on_response(NodeId from, const Meta
     return {};
   }
   brokers_ = response.brokers;
-  std::sort(brokers_.begin(), brokers_.end());
+  std::ranges::sort(brokers_);
   failed_.clear();
   leader_rejected_ = false;
   for (const TopicId id : response.unknown) {
@@ -185,7 +181,7 @@ bool ProducerMetadata::apply_hint(TopicPartition tp, const CurrentLeader& hint, 
   if (!hint.leader_id.known() || tp.partition >= partition_count(tp.topic) || hint.leader_epoch <= leader(tp).epoch)
     return false;
   if (!is_listed(brokers_, hint.leader_id))
-    brokers_.insert(std::upper_bound(brokers_.begin(), brokers_.end(), hint.leader_id), hint.leader_id);
+    brokers_.insert(std::ranges::upper_bound(brokers_, hint.leader_id), hint.leader_id);
   learn(tp, {hint.leader_id, hint.leader_epoch}, turn);
   return true;
 }

@@ -10,7 +10,7 @@ namespace kafkasim::core {
 void Accumulator::learn_leader(Queue& queue, TopicPartition tp, const ClientMetadata& metadata) {
   queue.leader = metadata.leader(tp);
   const std::span<const ClientMetadata::Lead> led = metadata.led_by(queue.leader.id);
-  const auto entry = std::lower_bound(led.begin(), led.end(), ClientMetadata::Lead{queue.leader.id, tp});
+  const auto entry = std::ranges::lower_bound(led, ClientMetadata::Lead{queue.leader.id, tp});
   queue.led_at = static_cast<std::uint32_t>(entry - led.begin());
   queue.led = static_cast<std::uint32_t>(led.size());
 }

@@ -16,7 +16,7 @@ SmallVector<std::int32_t, 16> partitions_to_use(TopicId topic, const ClientMetad
 
 /// A random one of `partitions`. It differs from `previous` if there is a choice.
 std::int32_t another_partition(SmallVector<std::int32_t, 16> partitions, std::int32_t previous, Turn& turn) {
-  const std::int32_t* const same = std::find(partitions.begin(), partitions.end(), previous);
+  const std::int32_t* const same = std::ranges::find(partitions, previous);
   if (same != partitions.end() && partitions.size() > 1) partitions.erase(same);
   return partitions[static_cast<std::size_t>(turn.choices.below(Choice::sticky_partition, partitions.size()))];
 }
@@ -43,7 +43,7 @@ Accumulator::Appended Accumulator::append_keyless_older(TopicId topic, RecordRun
   while (run.count > 0) {
     std::int32_t partition = partitioner.current_partition();
     if (round_robin) {
-      const std::int32_t* const next = std::upper_bound(partitions.begin(), partitions.end(), partition);
+      const std::int32_t* const next = std::ranges::upper_bound(partitions, partition);
       partition = next == partitions.end() ? partitions.front() : *next;
     } else if (!takes_record({topic, partition}, run)) {
       partition = another_partition(partitions, partition, turn);

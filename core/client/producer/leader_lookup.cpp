@@ -44,8 +44,7 @@ std::vector<ProducerBatch> Accumulator::take_first(TopicPartition tp, bool whole
 }
 
 bool Producer::reaches_no_broker() const {
-  return std::all_of(metadata_.nodes().begin(), metadata_.nodes().end(),
-                     [this](NodeId node) { return std::count(refusing_.begin(), refusing_.end(), node) > 0; });
+  return std::ranges::all_of(metadata_.nodes(), [this](NodeId node) { return std::ranges::contains(refusing_, node); });
 }
 
 bool Producer::is_breaker_open(TopicPartition tp, Instant now) const {
@@ -57,7 +56,7 @@ bool Producer::is_breaker_open(TopicPartition tp, Instant now) const {
 void Producer::connect_to_all(bool also_refusing, Turn& turn) {
   metadata_.add_bootstrap_servers();
   for (const NodeId node : metadata_.nodes()) {
-    if (!also_refusing && std::count(refusing_.begin(), refusing_.end(), node) > 0) continue;
+    if (!also_refusing && std::ranges::contains(refusing_, node)) continue;
     network_.end_backoff(node);
     network_.ready(node, turn);
   }

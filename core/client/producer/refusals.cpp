@@ -56,8 +56,7 @@ void Producer::on_refused(NodeId node, Turn& turn) {
   if (looks_up_leaders()) {
     refusing_.push_back(node);
     const auto is_disconnected = [this](NodeId id) { return network_.state(id) == ConnectionState::disconnected; };
-    if (!accumulator_.empty() && std::all_of(metadata_.nodes().begin(), metadata_.nodes().end(), is_disconnected))
-      connect_to_all(false, turn);
+    if (!accumulator_.empty() && std::ranges::all_of(metadata_.nodes(), is_disconnected)) connect_to_all(false, turn);
     if (reaches_no_broker()) return;  // look_up_leaders() fails the records
   }
   if (is_refresh_stuck(network_, metadata_, node, turn.now - config_.client.retry_backoff)) return;

@@ -127,14 +127,13 @@ std::optional<ErrorCode> TransactionManager::take_result() {
 // --- the network thread ---------------------------------------------------------------------------------------------
 
 void TransactionManager::enqueue(QueuedRequest item) {
-  const auto after = std::upper_bound(queue_.begin(), queue_.end(), item,
-                                      [](const QueuedRequest& a, const QueuedRequest& b) { return a.kind < b.kind; });
+  const auto after = std::ranges::upper_bound(queue_, item.kind, {}, &QueuedRequest::kind);
   queue_.insert(after, std::move(item));
 }
 
 void TransactionManager::enqueue_partitions() {
   if (new_partitions_.empty()) return;
-  pending_partitions_.insert(new_partitions_.begin(), new_partitions_.end());
+  pending_partitions_.insert_range(new_partitions_);
   new_partitions_.clear();
   enqueue({.kind = Kind::add_partitions, .identity = identity_});
 }

@@ -58,11 +58,9 @@ bool Producer::transaction_allows_sending(Turn& turn) {
     else if (transactions_.state() == TransactionManager::State::aborting)
       drop_batches(false, ErrorCode::TRANSACTION_ABORTED, turn);
     // A batch that has expired by delivery.timeout.ms is complete, even if its request is still in flight.
-    const bool incomplete =
-        !accumulator_.empty() || std::any_of(requests_.begin(), requests_.end(), [](const SentRequest& sent) {
-          return std::any_of(sent.batches.begin(), sent.batches.end(),
-                             [](const ProducerBatch& batch) { return !batch.done; });
-        });
+    const bool incomplete = !accumulator_.empty() || std::ranges::any_of(requests_, [](const SentRequest& sent) {
+      return std::ranges::any_of(sent.batches, [](const ProducerBatch& batch) { return !batch.done; });
+    });
     to_coordinator_ = transactions_.next(incomplete, turn.now);
     if (!to_coordinator_) return sequences_.has_producer_id();
   }

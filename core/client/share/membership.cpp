@@ -7,8 +7,8 @@ namespace kafkasim::core::share {
 using AssignmentReason = ShareAssignmentChanged::Reason;
 
 void Membership::subscribe(std::vector<TopicId> topics) {
-  std::sort(topics.begin(), topics.end());
-  topics.erase(std::unique(topics.begin(), topics.end()), topics.end());
+  std::ranges::sort(topics);
+  topics.erase(std::ranges::unique(topics).begin(), topics.end());
   subscription_sent_ = subscription_sent_ && topics == subscription_;
   subscription_ = std::move(topics);
 }
@@ -104,7 +104,7 @@ void Membership::on_heartbeat_error(ErrorCode error, const Network& network) {
 // The member acknowledges a new assignment with a heartbeat at once.
 void Membership::reconcile(bool may_revoke, Turn& turn) {
   if (!target_) return;
-  if (!may_revoke && !std::includes(target_->begin(), target_->end(), assignment_.begin(), assignment_.end())) return;
+  if (!may_revoke && !std::ranges::includes(*target_, assignment_)) return;
   assignment_ = *std::exchange(target_, std::nullopt);
   heartbeat_at_ = turn.now;
   turn.out.note(ShareAssignmentChanged{epoch_, assignment_});

@@ -41,7 +41,7 @@ void Sessions::complete_all(AcknowledgementsByPartition& acknowledgements, Error
 void Sessions::fail_if_moved(NodeId node, AcknowledgementsByPartition& acknowledgements, CommitKind kind,
                              const Network& network) {
   const std::vector<NodeId>& nodes = network.metadata.nodes();
-  const bool gone = std::find(nodes.begin(), nodes.end(), node) == nodes.end();
+  const bool gone = !std::ranges::contains(nodes, node);
   for (auto at = acknowledgements.begin(); at != acknowledgements.end();) {
     const TopicPartition partition = (at++)->first;
     const BrokerId leader = network.metadata.leader(partition).id;
@@ -178,8 +178,7 @@ void Sessions::send_fetch(NodeId node, std::set<TopicPartition> partitions, cons
     session.partitions.insert(partition);  // the request adds it, so it must be forgotten unless it is assigned
     for (const AcknowledgementBatch& batch : batches) acquires = acquires && batch.type != AcknowledgeType::renew;
   }
-  std::set_difference(session.partitions.begin(), session.partitions.end(), partitions.begin(), partitions.end(),
-                      std::back_inserter(request.forgotten));
+  std::ranges::set_difference(session.partitions, partitions, std::back_inserter(request.forgotten));
   if (acquires) {
     request.max_wait = config.fetch_max_wait;
     request.min_bytes = config.fetch_min_bytes;
@@ -222,7 +221,7 @@ bool Sessions::has_commit(CommitKind kind) const {
 }
 
 bool Sessions::has_acknowledgements() const {
-  return std::any_of(sessions_.begin(), sessions_.end(), [](const auto& entry) {
+  return std::ranges::any_of(sessions_, [](const auto& entry) {
     const Session& session = entry.second;
     return !session.commits.empty() || !session.for_next_fetch.empty() || !session.in_fetch.empty();
   });

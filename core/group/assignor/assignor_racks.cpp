@@ -2,13 +2,14 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 namespace kafkasim::core {
 namespace {
 
 std::set<std::string> known_racks(const std::vector<std::string>& racks) {
-  std::set<std::string> names{racks.begin(), racks.end()};
+  std::set<std::string> names{std::from_range, racks};
   names.erase("");
   return names;
 }
@@ -25,11 +26,11 @@ AssignorRacks::AssignorRacks(const std::vector<std::string>& members,
   std::set<std::string> replica_racks;
   for (const std::vector<std::string>* racks : partitions)
     if (racks != nullptr) replica_racks.merge(known_racks(*racks));
-  const bool overlap = std::any_of(replica_racks.begin(), replica_racks.end(),
-                                   [&](const std::string& rack) { return numbers.contains(rack); });
-  const bool same_everywhere = std::all_of(
-      partitions.begin(), partitions.end(),
-      [&](const std::vector<std::string>* racks) { return racks != nullptr && known_racks(*racks) == replica_racks; });
+  const bool overlap =
+      std::ranges::any_of(replica_racks, [&](const std::string& rack) { return numbers.contains(rack); });
+  const bool same_everywhere = std::ranges::all_of(partitions, [&](const std::vector<std::string>* racks) {
+    return racks != nullptr && known_racks(*racks) == replica_racks;
+  });
   if (!overlap || same_everywhere) return;
 
   members_in_.resize(numbers.size());

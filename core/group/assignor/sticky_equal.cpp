@@ -49,7 +49,7 @@ class ConstrainedAssignmentBuilder {
       else if (!input_.contested[partition])
         owned.push_back(partition);
     }
-    std::sort(owned.begin(), owned.end(), [this](std::size_t a, std::size_t b) {
+    std::ranges::sort(owned, [this](std::size_t a, std::size_t b) {
       return std::pair{input_.number_in_topic(a), a} < std::pair{input_.number_in_topic(b), b};
     });
     std::size_t keep_count = min_quota_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 #include <set>
 
 #include "core/base/id_map.hpp"
@@ -11,9 +12,9 @@ namespace kafkasim::core {
 
 StickyInput::StickyInput(const std::vector<AssignorMember>& members, const std::vector<AssignorTopic>& all_topics)
     : member_index(members.size()), topics{subscribed_topics(members, all_topics)} {
-  std::iota(member_index.begin(), member_index.end(), std::size_t{0});
-  std::sort(member_index.begin(), member_index.end(),
-            [&](std::size_t a, std::size_t b) { return members[a].member_id < members[b].member_id; });
+  std::ranges::iota(member_index, std::size_t{0});
+  std::ranges::sort(member_index,
+                    [&](std::size_t a, std::size_t b) { return members[a].member_id < members[b].member_id; });
 
   IdMap<TopicId, std::size_t> numbers;
   std::vector<const std::vector<std::string>*> replicas;
@@ -36,8 +37,8 @@ StickyInput::StickyInput(const std::vector<AssignorMember>& members, const std::
     for (const TopicId topic : names)
       if (const auto known = numbers.find(topic); known != numbers.end()) subscribes[known->second] = true;
     for (std::size_t topic = 0; topic < topics.size(); ++topic) subscribers[topic] += subscribes[topic] ? 1 : 0;
-    if (common.empty()) common.insert(names.begin(), names.end());
-    equal_subscriptions = equal_subscriptions && common == std::set<TopicId>{names.begin(), names.end()};
+    if (common.empty()) common.insert_range(names);
+    equal_subscriptions = equal_subscriptions && common == std::set<TopicId>{std::from_range, names};
     member_racks.push_back(members[member].rack);
   }
   racks = AssignorRacks{member_racks, replicas};

@@ -26,7 +26,7 @@ std::vector<std::size_t> librdkafka_partition_order(const StickyInput& input) {
   });
 
   // Partitions without an owner come last, in descending order. They ascend only if no member owns a partition.
-  if (owner[order.front()] == kNoMember) std::reverse(order.begin(), order.end());
+  if (owner[order.front()] == kNoMember) std::ranges::reverse(order);
   return order;
 }
 

@@ -78,7 +78,7 @@ class GeneralAssignmentBuilder {
     for (const std::size_t count : input_.subscribers) all_subscribe = all_subscribe && count == assigned_.size();
     if (librdkafka_ && all_subscribe) return librdkafka_partition_order(input_);
     std::vector<std::size_t> topics(input_.topics.size());
-    std::iota(topics.begin(), topics.end(), std::size_t{0});
+    std::ranges::iota(topics, std::size_t{0});
     stable_order(topics,
                  [this](std::size_t a, std::size_t b) { return input_.subscribers[a] < input_.subscribers[b]; });
     std::vector<std::size_t> order;
@@ -100,8 +100,8 @@ class GeneralAssignmentBuilder {
         owner_[partition] = member;
       }
     std::vector<std::size_t> unassigned;
-    std::copy_if(movable_.begin(), movable_.end(), std::back_inserter(unassigned),
-                 [this](std::size_t partition) { return owner_[partition] == kNoMember; });
+    std::ranges::copy_if(movable_, std::back_inserter(unassigned),
+                         [this](std::size_t partition) { return owner_[partition] == kNoMember; });
     return unassigned;
   }
 
@@ -158,8 +158,8 @@ class GeneralAssignmentBuilder {
       if (input_.subscribes_to(member, topic))
         max_partitions += static_cast<std::size_t>(input_.topics[topic]->partitions);
     return assigned_[member].size() < max_partitions ||
-           std::any_of(
-               assigned_[member].begin(), assigned_[member].end(),
+           std::ranges::any_of(
+               assigned_[member],
                [this](std::size_t partition) { return input_.subscribers[input_.topic_of[partition]] >= 2; });
   }
 
@@ -219,8 +219,8 @@ class GeneralAssignmentBuilder {
     }
     balanced_ = true;
     for (std::size_t topic = 0; topic < heaviest.size() && balanced_; ++topic) {
-      const auto least = std::find_if(by_load_.begin(), by_load_.end(),
-                                      [&](const auto& entry) { return input_.subscribes_to(entry.second, topic); });
+      const auto least =
+          std::ranges::find_if(by_load_, [&](const auto& entry) { return input_.subscribes_to(entry.second, topic); });
       balanced_ = least == by_load_.end() || least->first + 1 >= heaviest[topic];
     }
     return balanced_;

@@ -39,8 +39,8 @@ void ConsumerGroup::upgrade(Generation generation, std::vector<UpgradedMember> m
   const std::int32_t number = generation.value();
   for (UpgradedMember& entry : members) {
     step.timers.push_back({ConsumerTimer::session, entry.id, entry.metadata.classic.value().session_timeout});
-    std::sort(entry.metadata.topics.begin(), entry.metadata.topics.end());
-    std::sort(entry.assignment.begin(), entry.assignment.end());
+    std::ranges::sort(entry.metadata.topics);
+    std::ranges::sort(entry.assignment);
     write(entry.id, SharedValue{std::move(entry.metadata)}, step);
   }
   write("", SharedValue{ConsumerGroupEpoch{number, metadata_hash(step.topics)}}, step);
@@ -58,7 +58,7 @@ bool ConsumerGroup::supports(const JoinGroupRequest& request) const {
     const auto found = classic_protocols_.find(protocol);
     return (found == classic_protocols_.end() ? 0 : found->second) == classic_members_;
   };
-  return request.protocol_type == "consumer" && std::any_of(request.protocols.begin(), request.protocols.end(), common);
+  return request.protocol_type == "consumer" && std::ranges::any_of(request.protocols, common);
 }
 
 bool ConsumerGroup::may_downgrade(std::int32_t remaining_members, const BrokerConfig& config) const {
@@ -145,7 +145,7 @@ SyncGroupResponse ConsumerGroup::sync(const SyncGroupRequest& request, ConsumerS
 }
 
 bool ConsumerGroup::waits_for_release(const ConsumerMember& waiting) const {
-  return std::any_of(waiting.target().begin(), waiting.target().end(), [&](TopicPartition tp) {
+  return std::ranges::any_of(waiting.target(), [&](TopicPartition tp) {
     return find_assigned(waiting.current().assigned, tp) == nullptr && owners_.contains(tp);
   });
 }

@@ -26,8 +26,7 @@ ErrorCode ConsumerGroup::validate_epoch(const MemberId& id, Generation generatio
     if (entry == nullptr) entry = find_assigned(current.pending_revocation, commit.partition);
     return entry != nullptr && entry->epoch <= generation.value();
   };
-  const bool valid =
-      generation.value() < current.epoch && std::all_of(partitions.begin(), partitions.end(), owned_since);
+  const bool valid = generation.value() < current.epoch && std::ranges::all_of(partitions, owned_since);
   return valid ? ErrorCode::NONE : wrong_epoch_error(*known);
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
 #include "core/base/invariant.hpp"
 #include "core/base/lookup.hpp"
@@ -99,7 +100,7 @@ void ConsumerGroup::index(const MemberId& id, const ConsumerMemberMetadata& meta
   if (!metadata.classic) return;
   classic_members_ += change;
   const std::vector<std::string>& protocols = metadata.classic->protocols;
-  for (const std::string& protocol : std::set<std::string>{protocols.begin(), protocols.end()})
+  for (const std::string& protocol : std::set<std::string>{std::from_range, protocols})
     adjust_count(classic_protocols_, protocol, change);
 }
 
@@ -151,8 +152,7 @@ std::vector<TopicId> ConsumerGroup::topics_of(const ConsumerMemberMetadata& meta
   const auto pattern = resolved_.find(metadata.pattern.text);
   if (pattern == resolved_.end()) return metadata.topics;
   std::vector<TopicId> topics;
-  std::set_union(metadata.topics.begin(), metadata.topics.end(), pattern->second->topics.begin(),
-                 pattern->second->topics.end(), std::back_inserter(topics));
+  std::ranges::set_union(metadata.topics, pattern->second->topics, std::back_inserter(topics));
   return topics;
 }
 
@@ -161,7 +161,7 @@ const std::string& ConsumerGroup::assignor(const BrokerConfig& config) const {
   const auto less_preferred = [](const auto& a, const auto& b) {
     return a.second != b.second ? a.second < b.second : java_bucket(a.first) > java_bucket(b.first);
   };
-  const auto winner = std::max_element(assignor_votes_.begin(), assignor_votes_.end(), less_preferred);
+  const auto winner = std::ranges::max_element(assignor_votes_, less_preferred);
   return winner == assignor_votes_.end() ? config.group_consumer_assignors.at(0) : winner->first;
 }
 

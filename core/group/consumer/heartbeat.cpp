@@ -15,7 +15,7 @@ bool epoch_is_valid(const ConsumerGroupHeartbeatRequest& request, const CurrentA
   if (request.member_epoch >= current.epoch) return request.member_epoch == current.epoch;
   const auto assigned = [&current](TopicPartition tp) { return find_assigned(current.assigned, tp) != nullptr; };
   return request.member_epoch == current.previous_epoch && request.owned &&
-         std::all_of(request.owned->begin(), request.owned->end(), assigned);
+         std::ranges::all_of(*request.owned, assigned);
 }
 
 bool may_change(const ConsumerMemberMetadata& metadata, const ConsumerGroupHeartbeatRequest& request) {
@@ -45,7 +45,7 @@ ErrorCode validate_heartbeat(const ConsumerGroupHeartbeatRequest& request, const
       request.rebalance_timeout && request.owned && request.owned->empty() && (request.topics || request.pattern);
   if (request.member_epoch == kJoinEpoch && !complete) return ErrorCode::INVALID_REQUEST;
   const std::vector<std::string>& assignors = config.group_consumer_assignors;
-  if (request.server_assignor && std::count(assignors.begin(), assignors.end(), *request.server_assignor) == 0)
+  if (request.server_assignor && !std::ranges::contains(assignors, *request.server_assignor))
     return ErrorCode::UNSUPPORTED_ASSIGNOR;
   return ErrorCode::NONE;
 }
@@ -167,8 +167,8 @@ void ConsumerGroup::replace(const MemberId& old_id, const MemberId& id, const st
 
 ConsumerGroup::SubscriptionChange ConsumerGroup::update_member(const MemberId& id, ConsumerMemberMetadata metadata,
                                                                ConsumerStep& step) {
-  std::sort(metadata.topics.begin(), metadata.topics.end());
-  metadata.topics.erase(std::unique(metadata.topics.begin(), metadata.topics.end()), metadata.topics.end());
+  std::ranges::sort(metadata.topics);
+  metadata.topics.erase(std::ranges::unique(metadata.topics).begin(), metadata.topics.end());
   const ConsumerMember* known = member(id);
   const ConsumerMemberMetadata before = known == nullptr ? ConsumerMemberMetadata{} : *known->metadata;
   const bool topics_changed = metadata.topics != before.topics;
@@ -193,7 +193,7 @@ void ConsumerGroup::delete_member(const MemberId& id, ConsumerStep& step) {
 void ConsumerGroup::remove(const std::set<MemberId>& ids, Reason reason, ConsumerStep& step) {
   const auto is_classic = [this](const MemberId& id) { return members_.at(id).metadata->classic.has_value(); };
   const auto remaining = static_cast<std::int32_t>(members_.size() - ids.size());
-  const bool all_classic = classic_members_ - std::count_if(ids.begin(), ids.end(), is_classic) == remaining;
+  const bool all_classic = classic_members_ - std::ranges::count_if(ids, is_classic) == remaining;
   if (all_classic && may_downgrade(remaining, step.config)) {
     step.downgrade = Downgrade{ids, true, reason};
     return;

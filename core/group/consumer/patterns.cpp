@@ -31,7 +31,7 @@ void ConsumerGroup::resolve_patterns(ConsumerStep& step) {
   for (const auto& [text, use] : patterns_) {
     ResolvedPattern resolved{use.matching, step.topics.version(), step.wall};
     std::erase_if(resolved.topics, [&step](TopicId topic) { return step.topics.partition_count(topic) == 0; });
-    std::sort(resolved.topics.begin(), resolved.topics.end());
+    std::ranges::sort(resolved.topics);
     const auto previous = resolved_.find(text);
     if (previous == resolved_.end() ? !resolved.topics.empty() : previous->second->topics != resolved.topics)
       changed = true;

@@ -6,14 +6,14 @@ namespace kafkasim::core {
 namespace {
 
 void sort_assigned(AssignedPartitions& list) {
-  std::sort(list.begin(), list.end(),
-            [](const AssignedPartition& a, const AssignedPartition& b) { return a.partition < b.partition; });
+  std::ranges::sort(list,
+                    [](const AssignedPartition& a, const AssignedPartition& b) { return a.partition < b.partition; });
 }
 
 // A heartbeat without a list of partitions proves no revocation.
 bool may_own_any(const AssignedPartitions& list, const Assignment* owned) {
-  return owned == nullptr || std::any_of(owned->begin(), owned->end(),
-                                         [&list](TopicPartition tp) { return find_assigned(list, tp) != nullptr; });
+  return owned == nullptr ||
+         std::ranges::any_of(*owned, [&list](TopicPartition tp) { return find_assigned(list, tp) != nullptr; });
 }
 
 // The member cannot move to another epoch now, but it must revoke the topics that it no longer subscribes to.
@@ -35,8 +35,7 @@ CurrentAssignment towards_target(const CurrentAssignment& current, const Reconci
   const auto allowed = [&](TopicPartition tp) { return !rules.follows_subscription || input.subscribes(tp.topic); };
   CurrentAssignment next{input.target_epoch, current.epoch, MemberState::stable, {}, {}};
   for (const AssignedPartition& entry : current.assigned) {
-    const bool stays =
-        allowed(entry.partition) && std::binary_search(input.target.begin(), input.target.end(), entry.partition);
+    const bool stays = allowed(entry.partition) && std::ranges::binary_search(input.target, entry.partition);
     (stays ? next.assigned : next.pending_revocation).push_back(entry);
   }
   if (!next.pending_revocation.empty() && may_own_any(next.pending_revocation, input.owned)) {
@@ -70,8 +69,8 @@ CurrentAssignment reconciled(const CurrentAssignment& current, const Reconciliat
 }
 
 const AssignedPartition* find_assigned(const AssignedPartitions& list, TopicPartition partition) {
-  const auto found = std::partition_point(
-      list.begin(), list.end(), [partition](const AssignedPartition& entry) { return entry.partition < partition; });
+  const auto found = std::ranges::partition_point(
+      list, [partition](const AssignedPartition& entry) { return entry.partition < partition; });
   return found != list.end() && found->partition == partition ? &*found : nullptr;
 }
 

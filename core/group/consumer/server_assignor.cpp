@@ -48,7 +48,7 @@ TargetAssignments assign_homogeneous(const ServerAssignorInput& input, const Con
   std::size_t next = 0;
   for (std::size_t i = 0; i < members; ++i) {
     while (targets[i].size() < quotas[i]) targets[i].push_back(unassigned.at(next++));
-    std::sort(targets[i].begin(), targets[i].end());
+    std::ranges::sort(targets[i]);
   }
   INVARIANT(next == unassigned.size(), "the quotas add up to the number of partitions");
   return targets;
@@ -58,11 +58,11 @@ TargetAssignments assign_homogeneous(const ServerAssignorInput& input, const Con
 
 TargetAssignments assign_by_range(const ServerAssignorInput& input) {
   std::vector<std::size_t> order(input.members.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::iota(order, std::size_t{0});
   const auto rank = [&input](std::size_t i) {
     return std::tuple{input.members[i].instance_id.empty(), input.members[i].instance_id, i};
   };
-  std::sort(order.begin(), order.end(), [&rank](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
+  std::ranges::sort(order, [&rank](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
   IdMap<TopicId, std::vector<std::size_t>> subscribers;
   for (const std::size_t member : order)
     for (const TopicId topic : input.members[member].topics) subscribers[topic].push_back(member);

@@ -23,8 +23,7 @@ ServerAssignorInput assignor_input(const ConsumerGroup& group, const Subscribabl
     for (const TopicId topic : subscribed) input.partition_counts.try_emplace(topic, topics.partition_count(topic));
     Assignment previous = member.target();
     std::erase_if(previous, [&](TopicPartition tp) {
-      return tp.partition >= topics.partition_count(tp.topic) ||
-             !std::binary_search(subscribed.begin(), subscribed.end(), tp.topic);
+      return tp.partition >= topics.partition_count(tp.topic) || !std::ranges::binary_search(subscribed, tp.topic);
     });
     input.members.push_back({metadata.instance_id, std::move(subscribed), std::move(previous)});
   }
@@ -97,7 +96,7 @@ void ConsumerGroup::update_target(ConsumerStep& step) {
     note.partitions += static_cast<std::int32_t>(next.size());
     if (known.target_value && known.target() == next) continue;
     const Assignment& previous = known.target();
-    for (const TopicPartition tp : next) note.moved += std::binary_search(previous.begin(), previous.end(), tp) ? 0 : 1;
+    for (const TopicPartition tp : next) note.moved += std::ranges::binary_search(previous, tp) ? 0 : 1;
     write(id, SharedValue{std::move(next)}, step);
   }
   write("", SharedValue{TargetAssignmentEpoch{epoch(), step.wall}}, step);
@@ -116,7 +115,7 @@ void ConsumerGroup::reconcile(const MemberId& id, const Assignment* owned, bool 
       .target = known.target(),
       .owned = owned,
       .subscription_changed = subscription_changed,
-      .subscribes = [&topics](TopicId topic) { return std::binary_search(topics.begin(), topics.end(), topic); },
+      .subscribes = [&topics](TopicId topic) { return std::ranges::binary_search(topics, topic); },
       .has_owner = [this](TopicPartition tp) { return owners_.contains(tp); }};
   CurrentAssignment next = reconciled(current, input, step.rules);
   if (next == current) return;

@@ -41,7 +41,7 @@ class HeterogeneousAssignor {
     }
     for (auto& [id, topic] : by_id) topics_.push_back(std::move(topic));
     // The topics with the most partitions for each subscriber come first.
-    std::sort(topics_.begin(), topics_.end(), [](const BalancedTopic& a, const BalancedTopic& b) {
+    std::ranges::sort(topics_, [](const BalancedTopic& a, const BalancedTopic& b) {
       return std::tuple{b.owners.size() * a.subscribers.size(), a.subscribers.size(), a.id} <
              std::tuple{a.owners.size() * b.subscribers.size(), b.subscribers.size(), b.id};
     });
@@ -58,15 +58,14 @@ class HeterogeneousAssignor {
     for (const BalancedTopic& topic : topics_)
       for (std::size_t number = 0; number < topic.owners.size(); ++number)
         targets[topic.owners[number]].push_back({topic.id, static_cast<std::int32_t>(number)});
-    for (Assignment& target : targets) std::sort(target.begin(), target.end());
+    for (Assignment& target : targets) std::ranges::sort(target);
     return targets;
   }
 
  private:
   std::vector<std::size_t> by_load(std::vector<std::size_t> members) const {
-    std::sort(members.begin(), members.end(), [this](std::size_t a, std::size_t b) {
-      return std::pair{loads_[a], a} < std::pair{loads_[b], b};
-    });
+    std::ranges::sort(
+        members, [this](std::size_t a, std::size_t b) { return std::pair{loads_[a], a} < std::pair{loads_[b], b}; });
     return members;
   }
 
@@ -86,7 +85,7 @@ class HeterogeneousAssignor {
   }
 
   void assign_new_partitions(BalancedTopic& topic) {
-    if (std::find(topic.owners.begin(), topic.owners.end(), kNoOwner) == topic.owners.end()) return;
+    if (!std::ranges::contains(topic.owners, kNoOwner)) return;
     const std::vector<std::size_t> members = by_load(topic.subscribers);
     LoadQueue receivers = queue_of(members);
     for (std::size_t& owner : topic.owners)

@@ -59,7 +59,7 @@ std::size_t deciding_entry(const FactIndex& index, const Finding& finding, const
   for (std::size_t i = 0; is_process_outage(fault.kind) && i < states.size(); ++i)
     if (&entries[i].verb() == &entries[*fault.entry].verb() && states[i].applied_at >= fault.begin.at &&
         states[i].applied_at < until && states[i].ended > states[lasting].ended &&
-        std::count(states[i].hosts.begin(), states[i].hosts.end(), fault.host) > 0)
+        std::ranges::contains(states[i].hosts, fault.host))
       lasting = i;
   return lasting;
 }
@@ -80,7 +80,7 @@ void fill_in_names(const FactIndex& index, Finding& finding) {
       topic = disk.partition.topic;
   if (topic.known()) finding.deciding_topic = index.view.names().topic(topic);
   std::set<std::size_t> impairments = repeated_stops(index, explanation);
-  impairments.insert(explanation.impairments.begin(), explanation.impairments.end());
+  impairments.insert_range(explanation.impairments);
   for (const std::size_t impairment : impairments)
     if (const Impairment& fault = index.facts.impairments[impairment]; fault.entry)
       finding.entries.insert(deciding_entry(index, finding, fault));

@@ -12,9 +12,9 @@ namespace {
 std::size_t enclosing_fault(const Facts& facts, std::size_t id) {
   const Impairment& fault = facts.impairments[id];
   for (std::size_t earlier = 0; fault.kind == ImpairmentKind::partitioned && earlier < id; ++earlier)
-    if (const Impairment& other = facts.impairments[earlier];
-        other.kind == fault.kind && other.entry != fault.entry && other.end.at >= fault.end.at &&
-        std::includes(other.links.begin(), other.links.end(), fault.links.begin(), fault.links.end()))
+    if (const Impairment& other = facts.impairments[earlier]; other.kind == fault.kind && other.entry != fault.entry &&
+                                                              other.end.at >= fault.end.at &&
+                                                              std::ranges::includes(other.links, fault.links))
       return earlier;
   return id;
 }
@@ -31,8 +31,7 @@ bool names_other_error(const Message& known, const Message& added) {
 bool has_same_history(const Finding& earlier, const Finding& added) {
   const std::vector<FindingStep>&known = earlier.explanation.steps, &steps = added.explanation.steps;
   const bool has_other_partitions =
-      std::find_first_of(added.partitions.begin(), added.partitions.end(), earlier.partitions.begin(),
-                         earlier.partitions.end()) == added.partitions.end();
+      std::ranges::find_first_of(added.partitions, earlier.partitions) == added.partitions.end();
   const std::vector<HostIndex>* own = nullptr;
   for (std::size_t i = 0; i < std::min(known.size(), steps.size()); ++i) {
     if (names_other_error(known[i].clause, steps[i].clause)) return false;
@@ -78,17 +77,17 @@ Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
   for (const StartFact& start : facts.starts) phases_.push_back(start.stamp.at);
   for (const auto& [host, consumer] : index.view.slow_records().consumers)
     for (const SlowAttempt& attempt : consumer.attempts) phases_.insert(phases_.end(), {attempt.begin, attempt.end()});
-  std::sort(phases_.begin(), phases_.end());
-  phases_.erase(std::unique(phases_.begin(), phases_.end()), phases_.end());
+  std::ranges::sort(phases_);
+  phases_.erase(std::ranges::unique(phases_).begin(), phases_.end());
 }
 
 Instant Analyzer::next_phase(Instant at) const {
-  const auto next = std::lower_bound(phases_.begin(), phases_.end(), at);
+  const auto next = std::ranges::lower_bound(phases_, at);
   return next == phases_.end() ? kNever : *next;
 }
 
 std::size_t Analyzer::phase_at(Instant at) const {
-  return static_cast<std::size_t>(std::upper_bound(phases_.begin(), phases_.end(), at) - phases_.begin());
+  return static_cast<std::size_t>(std::ranges::upper_bound(phases_, at) - phases_.begin());
 }
 
 const FindingStep& Analyzer::step_of(const Wait& state) const {
@@ -98,11 +97,11 @@ const FindingStep& Analyzer::step_of(const Wait& state) const {
 }
 
 bool Analyzer::fails_check_of(std::string_view metric, const std::string& client) const {
-  return std::any_of(result.expectations.begin(), result.expectations.end(), [&](const ExpectationResult& check) {
+  return std::ranges::any_of(result.expectations, [&](const ExpectationResult& check) {
     std::string text = check.text;
     std::erase(text, ' ');
-    std::replace(text.begin(), text.end(), ')', ',');
-    return !check.holds && text.find(std::string{metric} + "(" + client + ",") != std::string::npos;
+    std::ranges::replace(text, ')', ',');
+    return !check.holds && text.contains(std::string{metric} + "(" + client + ",");
   });
 }
 
@@ -128,8 +127,7 @@ void Analyzer::add(Finding finding) {
     earlier.from = std::min(earlier.from, finding.from);
     earlier.to = std::max(earlier.to, finding.to);
     for (const TopicPartition tp : finding.partitions)
-      if (std::find(earlier.partitions.begin(), earlier.partitions.end(), tp) == earlier.partitions.end())
-        earlier.partitions.push_back(tp);
+      if (!std::ranges::contains(earlier.partitions, tp)) earlier.partitions.push_back(tp);
     return;
   }
   findings.push_back(std::move(finding));
@@ -190,8 +188,7 @@ std::vector<WaitWindow> Analyzer::windows(WaitKind kind, std::int32_t owner,
     const auto matches = [&](TopicPartition tp) {
       return tp == root_partition || (root_partition.partition < 0 && root_partition.topic == tp.topic);
     };
-    if (partitions.empty() || std::any_of(partitions.begin(), partitions.end(), matches))
-      found.push_back({root, from, to});
+    if (partitions.empty() || std::ranges::any_of(partitions, matches)) found.push_back({root, from, to});
   }
   return found;
 }

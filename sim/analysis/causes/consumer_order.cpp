@@ -1,7 +1,6 @@
 // Finds records that a group received or processed out of order.
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "sim/analysis/causes/processing.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/metric_uses.hpp"
@@ -48,7 +47,7 @@ void explain_by_position(const Analyzer& analyzer, const GroupHistory& history, 
     if (history.jump_over(key.second, incident.offset.value()) == nullptr) return;
     for (const Finding& other : analyzer.findings)
       if (other.kind == SymptomKind::duplicated && other.client == history.name &&
-          has_element(other.partitions, key.second) && other.stamp.at <= incident.first &&
+          std::ranges::contains(other.partitions, key.second) && other.stamp.at <= incident.first &&
           (last == nullptr || last->stamp < other.stamp))
         last = &other;
   }
@@ -67,8 +66,7 @@ const PartitionFact* added_partition(const Analyzer& analyzer, const GroupHistor
 bool blame_salting(const Analyzer& analyzer, const GroupHistory& history, Explanation& explanation) {
   for (const auto& [host, verdict] : analyzer.index.verdict.producers) {
     const auto is_read = [&](const auto& entry) { return history.partitions.contains(entry.first); };
-    if (verdict.split_keys == 0 || std::none_of(verdict.by_partition.begin(), verdict.by_partition.end(), is_read))
-      continue;
+    if (verdict.split_keys == 0 || std::ranges::none_of(verdict.by_partition, is_read)) continue;
     blame_spread_keys(analyzer, host, explanation);
   }
   return explanation.cause == Cause::key_salted;
@@ -84,8 +82,7 @@ void explain_by_split_keys(const Analyzer& analyzer, const GroupHistory& history
     const Explanation& of_producer = split.explanation;
     if (split.kind != SymptomKind::split || of_producer.cause != Cause::key_salted || !of_producer.host) continue;
     for (const auto& [tp, counts] : analyzer.index.view.history().producer(*of_producer.host)->by_partition)
-      if (std::count(finding.partitions.begin(), finding.partitions.end(), tp) > 0)
-        return void(finding.explanation = of_producer);
+      if (std::ranges::contains(finding.partitions, tp)) return void(finding.explanation = of_producer);
   }
 }
 
@@ -118,7 +115,7 @@ void find_key_order(Analyzer& analyzer, const GroupSpec& group, const GroupHisto
       // The producer's findings have the details. This one takes their cause if they agree on it.
       const Explanation& first = stored.front()->explanation;
       const auto agrees = [&](const Finding* other) { return other->explanation.cause == first.cause; };
-      if (std::all_of(stored.begin(), stored.end(), agrees)) explanation = {.cause = first.cause, .host = first.host};
+      if (std::ranges::all_of(stored, agrees)) explanation = {.cause = first.cause, .host = first.host};
       Analyzer::cite(explanation, {StepKind::outcome, {"reason.stored-out-of-order"}});
     }
     analyzer.add(std::move(finding));
@@ -149,8 +146,8 @@ void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const Group
   bool split = false;  // the records of one producer, or of one of its keys, are in several partitions of the group
   for (const auto& [producer, verdict] : analyzer.index.verdict.producers) {
     const auto& written = analyzer.index.view.history().producer(producer)->by_partition;
-    const auto partitions = std::count_if(written.begin(), written.end(),
-                                          [&](const auto& entry) { return history.partitions.contains(entry.first); });
+    const auto partitions =
+        std::ranges::count_if(written, [&](const auto& entry) { return history.partitions.contains(entry.first); });
     split = split || (partitions > 1 && (!by_key || verdict.split_keys > 0));
   }
   if (by_key && finding.amount == history.out_of_key_order.total()) finding.weight = 0;  // it has a finding already

@@ -62,7 +62,7 @@ DecisionId FactIndex::topic_deletion(TopicPartition tp, Instant at) const {
            facts.decisions[*fact.decision].decided.decision == Decision::topic_deleted;
   });
   if (latest == partition.deletions.rend()) return std::nullopt;
-  const bool created_again = std::any_of(partition.changes.begin(), partition.changes.end(), [&](const auto& fact) {
+  const bool created_again = std::ranges::any_of(partition.changes, [&](const auto& fact) {
     return fact.change.before.replicas.empty() && latest->stamp <= fact.stamp && fact.stamp.at <= at;
   });
   return created_again ? std::nullopt : latest->decision;
@@ -72,8 +72,8 @@ const PartitionRegistration* FactIndex::registration(TopicPartition tp, Instant 
   if (topic_deletion(tp, at)) return nullptr;
   const std::vector<PartitionFact>& changes = partition_facts(tp).changes;
   if (changes.empty()) return view.metadata().partition(tp);
-  const auto next = std::partition_point(changes.begin(), changes.end(),
-                                         [&](const PartitionFact& fact) { return fact.stamp.at <= at; });
+  const auto next =
+      std::ranges::partition_point(changes, [&](const PartitionFact& fact) { return fact.stamp.at <= at; });
   if (next != changes.begin()) return &std::prev(next)->change.after;
   return next->change.before.replicas.empty() ? nullptr : &next->change.before;
 }
@@ -89,7 +89,7 @@ const PartitionRegistration* FactIndex::served_registration(TopicPartition tp, I
 bool FactIndex::is_deferred(const Impairment& fault, Instant at) const {
   if (fault.kind != ImpairmentKind::shut_down) return false;
   const std::vector<std::size_t>& outages = outages_[host_fact(fault.host).process];
-  return std::any_of(outages.begin(), outages.end(), [&](std::size_t id) {
+  return std::ranges::any_of(outages, [&](std::size_t id) {
     const Impairment& freeze = facts.impairments[id];
     return freeze.kind == ImpairmentKind::frozen && freeze.begin < fault.begin && freeze.end.at > at;
   });
@@ -108,15 +108,14 @@ ImpairmentId FactIndex::control_fault(HostIndex host, Instant at) const {
   const std::vector<HostIndex>& servers = control().servers;
   const auto separates = [&](const std::pair<HostIndex, HostIndex>& link) {
     const HostIndex other = link.first == host ? link.second : link.first;
-    return (link.first == host || link.second == host) && std::count(servers.begin(), servers.end(), other) > 0;
+    return (link.first == host || link.second == host) && std::ranges::contains(servers, other);
   };
   ImpairmentId found;
   for (std::size_t id = 0; id < facts.impairments.size() && facts.impairments[id].begin.at <= at; ++id) {
     const Impairment& fault = facts.impairments[id];
-    const bool hits =
-        is_process_outage(fault.kind)
-            ? fault.host == host && !is_deferred(fault, at)
-            : blocks_messages(fault.kind) && std::any_of(fault.links.begin(), fault.links.end(), separates);
+    const bool hits = is_process_outage(fault.kind)
+                          ? fault.host == host && !is_deferred(fault, at)
+                          : blocks_messages(fault.kind) && std::ranges::any_of(fault.links, separates);
     // A fault that is still in force goes before one that has ended.
     if (hits && (!found || fault.end.at > at || facts.impairments[*found].end.at <= fault.end.at)) found = id;
   }
@@ -125,8 +124,8 @@ ImpairmentId FactIndex::control_fault(HostIndex host, Instant at) const {
 
 const ControlOutage* FactIndex::control_outage_before(Instant at) const {
   const std::vector<ControlOutage>& outages = control().outages;
-  const auto next = std::partition_point(outages.begin(), outages.end(),
-                                         [&](const ControlOutage& outage) { return outage.end.at < at; });
+  const auto next =
+      std::ranges::partition_point(outages, [&](const ControlOutage& outage) { return outage.end.at < at; });
   return next != outages.end() && next->begin().at < at ? &*next : nullptr;
 }
 
@@ -136,8 +135,8 @@ std::vector<std::size_t> FactIndex::slow_voter_disks(Instant from, Instant to) c
   for (std::size_t id = 0; id < facts.impairments.size() && facts.impairments[id].begin.at < to; ++id) {
     const Impairment& disk = facts.impairments[id];
     if (disk.kind == ImpairmentKind::slow_disk && disk.end.at > from &&
-        delays_elections(view.scenario().cluster, disk.value) &&
-        std::count(voters.begin(), voters.end(), disk.host) > 0 && !outage_of(disk.host, from, from))
+        delays_elections(view.scenario().cluster, disk.value) && std::ranges::contains(voters, disk.host) &&
+        !outage_of(disk.host, from, from))
       disks.push_back(id);
   }
   return disks;
@@ -180,8 +179,8 @@ std::vector<std::string> FactIndex::names(const std::vector<HostIndex>& hosts) c
 }
 
 std::vector<std::string> FactIndex::names(std::vector<TopicPartition> partitions) const {
-  std::sort(partitions.begin(), partitions.end());
-  partitions.erase(std::unique(partitions.begin(), partitions.end()), partitions.end());
+  std::ranges::sort(partitions);
+  partitions.erase(std::ranges::unique(partitions).begin(), partitions.end());
   std::vector<std::string> texts;
   for (const TopicPartition tp : partitions)
     if (tp.topic.known()) texts.push_back(name(tp));

@@ -1,5 +1,6 @@
 // Turns facts into messages. Each kind of fact passes all its fields, and the catalogue lists those that an id keeps.
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "core/protocol/catalogue.hpp"
@@ -37,8 +38,8 @@ void set_values(Message& message, std::int64_t limit, std::int64_t observed) {
 // The hosts that got the same fault from the same entry at the same time, including the host of this one.
 std::vector<HostIndex> hosts_with_fault(const Facts& facts, const Impairment& fault) {
   std::vector<HostIndex> hosts;
-  auto other = std::partition_point(facts.impairments.begin(), facts.impairments.end(),
-                                    [&](const Impairment& earlier) { return earlier.begin.at < fault.begin.at; });
+  auto other = std::ranges::partition_point(
+      facts.impairments, [&](const Impairment& earlier) { return earlier.begin.at < fault.begin.at; });
   for (; other != facts.impairments.end() && other->begin.at == fault.begin.at; ++other)
     if (other->kind == fault.kind && other->entry == fault.entry) hosts.push_back(other->host);
   return hosts;
@@ -62,12 +63,12 @@ std::vector<HostIndex> peers_of(const Facts& facts, const Impairment& impairment
   for (const auto& [from, to] : impairment.links)
     if (from == impairment.host || to == impairment.host) peers.insert(from == impairment.host ? to : from);
   const std::vector<HostIndex>& servers = facts.control->servers;
-  const bool only_control_plane = std::all_of(
-      peers.begin(), peers.end(), [&](HostIndex peer) { return std::count(servers.begin(), servers.end(), peer) > 0; });
+  const bool only_control_plane =
+      std::ranges::all_of(peers, [&](HostIndex peer) { return std::ranges::contains(servers, peer); });
   if (peers.size() + 1 == facts.hosts.size() ||
       (peers.size() > kMaxPeers && !only_control_plane && !is_partial(facts, impairment, peers)))
     return {};
-  return {peers.begin(), peers.end()};
+  return {std::from_range, peers};
 }
 
 // Some kinds of wait have several templates.
@@ -142,13 +143,13 @@ Message FactIndex::describe(ImpairmentId impairment) const {
   if (fault.kind == ImpairmentKind::partitioned && host_fact(fault.host).kind == HostFact::Kind::zookeeper) {
     std::vector<HostIndex> hosts = hosts_with_fault(facts, fault);
     std::erase_if(hosts, [&](HostIndex host) {
-      return host_fact(host).kind != HostFact::Kind::zookeeper || std::count(peers.begin(), peers.end(), host) > 0;
+      return host_fact(host).kind != HostFact::Kind::zookeeper || std::ranges::contains(peers, host);
     });
     message.set({"host", names(hosts)});
   }
   const auto has_host = [&](const auto& link) { return link.first == fault.host || link.second == fault.host; };
   if ((fault.kind == ImpairmentKind::messages_held || fault.kind == ImpairmentKind::messages_dropped) &&
-      !std::all_of(fault.links.begin(), fault.links.end(), has_host))
+      !std::ranges::all_of(fault.links, has_host))
     message.set({"host", ""});
   if (fault.kind == ImpairmentKind::log_damaged) message.set({"partition", name(fault.partition)});
   if (fault.kind == ImpairmentKind::wrong_clock && fault.value != Duration{})

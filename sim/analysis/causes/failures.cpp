@@ -1,6 +1,7 @@
 // Finds records and calls that failed. The server's reason explains a rejection, and the wait explains a timeout.
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <utility>
 #include <vector>
@@ -109,8 +110,9 @@ class FailureAnalysis {
     };
     // The failure in the middle of a series stands for all of them, unless its fault began after the first one.
     Explanation waited = wait_after((failure_.last - failure_.stamp.at) / 2);
-    if (std::any_of(waited.impairments.begin(), waited.impairments.end(),
-                    [&](std::size_t id) { return analyzer_.facts.impairments[id].begin.at > failure_.stamp.at; }))
+    if (std::ranges::any_of(waited.impairments, [&](std::size_t id) {
+          return analyzer_.facts.impairments[id].begin.at > failure_.stamp.at;
+        }))
       waited = wait_after({});
     explanation_.append(waited);
     if (explanation_.cause == Cause::unknown) {
@@ -202,9 +204,9 @@ class FailureAnalysis {
     const auto matters = [&](HostIndex host) {
       return host == failure_.host || analyzer_.index.host_fact(host).is_server();
     };
-    return fault.kind != ImpairmentKind::partitioned ||
-           std::any_of(fault.links.begin(), fault.links.end(),
-                       [&](const auto& link) { return matters(link.first) && matters(link.second); });
+    return fault.kind != ImpairmentKind::partitioned || std::ranges::any_of(fault.links, [&](const auto& link) {
+             return matters(link.first) && matters(link.second);
+           });
   }
 
   // The outage that has held up a request since `sent`. A further fault of the broker changes nothing for that request.
@@ -278,9 +280,7 @@ class FailureAnalysis {
     for (std::size_t id = 0; id < analyzer_.facts.impairments.size(); ++id) {
       const Impairment& fault = analyzer_.facts.impairments[id];
       const BrokerId broker = analyzer_.index.host_fact(fault.host).broker;
-      const auto has_broker = [&](const std::vector<BrokerId>& ids) {
-        return std::count(ids.begin(), ids.end(), broker) > 0;
-      };
+      const auto has_broker = [&](const std::vector<BrokerId>& ids) { return std::ranges::contains(ids, broker); };
       const PartitionRegistration* before = analyzer_.index.served_registration(tp, fault.begin.at);
       if ((fault.kind != ImpairmentKind::disk_failed && fault.kind != ImpairmentKind::disk_full) ||
           fault.begin.at > failure_.stamp.at || fault.end.at < failure_.since || before == nullptr ||
@@ -377,7 +377,7 @@ std::vector<FailureFact> divide_by_cause(const Analyzer& analyzer, const Failure
   std::set<std::set<std::size_t>> causes;
   for (const FailureFact& part : series.parts) {
     const Explanation explanation = FailureAnalysis{analyzer, part}.explain();
-    const std::set<std::size_t> faults{explanation.impairments.begin(), explanation.impairments.end()};
+    const std::set<std::size_t> faults{std::from_range, explanation.impairments};
     if (explanation.cause != Cause::unknown || !faults.empty()) causes.insert(faults);
     if (const auto [place, is_new] = places.try_emplace(faults, shares.size()); is_new)
       shares.push_back(part);
@@ -429,7 +429,7 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
     }
   } else {
     const auto call = static_cast<BlockingCall>(analyzer.wait(longest->wait).limit);
-    const bool for_memory = std::any_of(longest->backlog.begin(), longest->backlog.end(), [&](const Backlog& backlog) {
+    const bool for_memory = std::ranges::any_of(longest->backlog, [&](const Backlog& backlog) {
       const WaitChain chain = analyzer.graph.chains(longest->wait, backlog.sample).front();
       return chain.size() > 1 && analyzer.wait(chain[1]).kind == WaitKind::produce &&
              analyzer.wait(chain[1]).partition.partition >= 0;

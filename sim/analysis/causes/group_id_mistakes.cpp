@@ -17,7 +17,7 @@ void find_missed_records(Analyzer& analyzer, const GroupSpec& group, const Group
     std::vector<std::string> others;
     for (std::size_t other = 0; other < history.applications.size(); ++other)
       if (const std::vector<HostIndex>& hosts = history.applications[other].members;
-          std::find_first_of(hosts.begin(), hosts.end(), own.receivers.begin(), own.receivers.end()) != hosts.end())
+          std::ranges::find_first_of(hosts, own.receivers) != hosts.end())
         others.push_back(group.applications[other].name);
     const MessageArgument application{"application", group.applications[i].name};
     Finding finding{.kind = SymptomKind::skipped,
@@ -29,7 +29,7 @@ void find_missed_records(Analyzer& analyzer, const GroupSpec& group, const Group
                     .partitions = own.partitions,
                     .explanation = {.cause = Cause::shared_group_id},
                     .weight = 95};
-    std::sort(finding.partitions.begin(), finding.partitions.end());
+    std::ranges::sort(finding.partitions);
     std::vector<std::string> members;
     for (const HostIndex member : own.members) members.push_back(analyzer.index.host_fact(member).name);
     Analyzer::cite(finding.explanation,

@@ -16,8 +16,8 @@ std::vector<WeightedWait> waits_of_backlog(const Analyzer& analyzer, std::int32_
   std::int64_t largest = 0;
   const bool share = analyzer.index.group_spec(group).share();
   for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group)) {
-    const auto next = std::partition_point(root->backlog.begin(), root->backlog.end(),
-                                           [&](const Backlog& backlog) { return samples[backlog.sample].at <= at; });
+    const auto next = std::ranges::partition_point(
+        root->backlog, [&](const Backlog& backlog) { return samples[backlog.sample].at <= at; });
     if (next == root->backlog.begin()) continue;
     const Backlog& last = *std::prev(next);
     if (!last.has_record) continue;
@@ -90,8 +90,8 @@ BacklogTotals backlog_totals(const WaitFacts& waits, std::int32_t group) {
 
 // The larger one of the two samples around a time. `totals` is not empty.
 BacklogTotals::const_iterator sample_near(const WaitFacts& waits, const BacklogTotals& totals, Instant at) {
-  const auto next = std::partition_point(totals.begin(), totals.end(),
-                                         [&](const auto& total) { return waits.samples[total.first].at <= at; });
+  const auto next =
+      std::ranges::partition_point(totals, [&](const auto& total) { return waits.samples[total.first].at <= at; });
   if (next == totals.begin()) return next;
   return next != totals.end() && next->second.first > std::prev(next)->second.first ? next : std::prev(next);
 }

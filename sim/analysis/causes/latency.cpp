@@ -87,7 +87,7 @@ class DelayedRecords : public LatencySamples {
     for (FindingStep& cause : finding.explanation.causes) {
       if (!cause.period || cause.state == WaitKind::processing) continue;
       for (const std::vector<FindingStep>& others : sampled) {
-        const auto same = std::find_if(others.begin(), others.end(), [&](const FindingStep& other) {
+        const auto same = std::ranges::find_if(others, [&](const FindingStep& other) {
           return other.period && other.cause == cause.cause && other.clause == cause.clause;
         });
         if (same != others.end())
@@ -118,7 +118,7 @@ class DelayedRecords : public LatencySamples {
   void explain_redelivery(Finding& finding, TopicPartition tp) const {
     for (const Finding& other : analyzer_.findings) {
       if (other.kind != SymptomKind::duplicated || other.client != finding.client || other.to < finding.from ||
-          other.from > finding.to || std::count(other.partitions.begin(), other.partitions.end(), tp) == 0)
+          other.from > finding.to || !std::ranges::contains(other.partitions, tp))
         continue;
       finding.explanation.steps = {{"reason.redelivered-age"}};
       return finding.explanation.append(other.explanation);
@@ -130,8 +130,8 @@ class DelayedRecords : public LatencySamples {
     if (finding.explanation.cause != Cause::reader_too_slow) return;
     const std::vector<Stamp>& samples = analyzer_.facts.waits.samples;
     const std::vector<Backlog>& backlog = window.root->backlog;
-    auto first = std::partition_point(backlog.begin(), backlog.end(),
-                                      [&](const Backlog& entry) { return samples[entry.sample].at < window.to; });
+    auto first = std::ranges::partition_point(
+        backlog, [&](const Backlog& entry) { return samples[entry.sample].at < window.to; });
     if (first == backlog.end()) return;
     const Backlog last = *first;
     Backlog peak = last;
@@ -355,7 +355,7 @@ Instant healing_before_arrival(const Analyzer& analyzer, HostIndex producer, Hos
   Instant healed = kNever;
   for (const Impairment& fault : analyzer.facts.impairments) {
     if (fault.end.at <= way.begin || fault.begin.at >= way.end) continue;
-    const bool on_link = std::binary_search(fault.links.begin(), fault.links.end(), std::pair{producer, broker});
+    const bool on_link = std::ranges::binary_search(fault.links, std::pair{producer, broker});
     if (on_link && fault.kind == ImpairmentKind::partitioned && fault.begin.at <= way.begin)
       healed = healed == kNever ? fault.end.at : std::max(healed, fault.end.at);
     else if (on_link || fault.host == broker)

@@ -86,8 +86,8 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
   const bool has_trail = trail != facts.trails.end() && !trail->second.attempts.empty();
   LostBatch batch;
   if (const auto spans = facts.acks.find(payload.partition); spans != facts.acks.end())
-    for (auto span = std::partition_point(spans->second.begin(), spans->second.end(),
-                                          [&](const AckSpan& earlier) { return earlier.last < payload.done; });
+    for (auto span = std::ranges::partition_point(spans->second,
+                                                  [&](const AckSpan& earlier) { return earlier.last < payload.done; });
          span != spans->second.end() && span->first.at <= payload.done; ++span)
       if (!has_trail || batch.ack == nullptr || span->broker == trail->second.attempts.back().broker)
         batch.ack = &*span;
@@ -110,8 +110,8 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
   batch.last = last;
   batch.damages = damages_of(analyzer, payload.partition, id, last);
   batch.epoch = epoch;
-  batch.diverged = std::any_of(partition.divergences.begin(), partition.divergences.end(),
-                               [&](const DivergenceFact& fact) { return fact.first <= last && last < fact.end; });
+  batch.diverged = std::ranges::any_of(
+      partition.divergences, [&](const DivergenceFact& fact) { return fact.first <= last && last < fact.end; });
   // A topic that is created again has other logs.
   Instant deleted = kNever;
   for (const auto& fact : partition.deletions)
@@ -140,7 +140,7 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
     std::erase_if(batch.copies,
                   [&](const LogLoss* copy) { return copy->broker == loss.broker && copy->to_high_watermark; });
     const auto same_broker = [&](const LogLoss* copy) { return copy->broker == loss.broker; };
-    if (std::none_of(batch.copies.begin(), batch.copies.end(), same_broker)) batch.copies.push_back(&loss);
+    if (std::ranges::none_of(batch.copies, same_broker)) batch.copies.push_back(&loss);
   }
   return batch;
 }
@@ -158,9 +158,8 @@ class LossAnalysis {
     if (batch_.undelivered != nullptr && ack_.acks != 0) return explain_implicit_acknowledgement();
     cite_acknowledgement();
     const HostIndex next = batch_.successor != nullptr ? batch_.successor->broker : ack_.broker;
-    const auto leader_loss = std::find_if(batch_.copies.begin(), batch_.copies.end(), [&](const LogLoss* copy) {
-      return copy->broker == next && copy->impairment;
-    });
+    const auto leader_loss = std::ranges::find_if(
+        batch_.copies, [&](const LogLoss* copy) { return copy->broker == next && copy->impairment; });
     const auto destroyed = std::find_if(batch_.copies.rbegin(), batch_.copies.rend(),
                                         [](const LogLoss* copy) { return copy->impairment.has_value(); });
     if (batch_.undelivered != nullptr)
@@ -253,11 +252,11 @@ class LossAnalysis {
     if (ends_process(earlier.kind)) return !began_term(earlier.begin.at, begin);
     const auto is_cut_off = [&](HostIndex host) {
       return earlier.kind == ImpairmentKind::frozen || host == ack_.broker ||
-             std::binary_search(earlier.links.begin(), earlier.links.end(), std::pair{ack_.broker, host});
+             std::ranges::binary_search(earlier.links, std::pair{ack_.broker, host});
     };
     const std::vector<HostIndex>& servers = analyzer_.index.control().servers;
     return earlier.end.at >= end && is_cut_off(batch_.successor->broker) && servers != std::vector{ack_.broker} &&
-           std::all_of(servers.begin(), servers.end(), is_cut_off);
+           std::ranges::all_of(servers, is_cut_off);
   }
 
   // The outage that ended the broker's leadership, or else the last one before the election of the successor.
@@ -354,9 +353,9 @@ class LossAnalysis {
     const HostIndex next = batch_.successor->broker;
     const auto lost_earlier = [&](const LogLoss* other) { return other->broker == next && other->stamp < copy.stamp; };
     const PartitionRegistration* partition = analyzer_.index.registration(tp_, copy.stamp.at - 1ns);
-    if (partition == nullptr || std::none_of(batch_.copies.begin(), batch_.copies.end(), lost_earlier)) return false;
+    if (partition == nullptr || std::ranges::none_of(batch_.copies, lost_earlier)) return false;
     const auto has = [&](const auto& brokers, HostIndex host) {
-      return std::count(brokers.begin(), brokers.end(), analyzer_.index.host_fact(host).broker) > 0;
+      return std::ranges::contains(brokers, analyzer_.index.host_fact(host).broker);
     };
     return has(partition->isr, next) && !has(partition->isr, copy.broker) && !has(partition->elr, copy.broker) &&
            !missed_unclean_election(copy);
@@ -368,7 +367,7 @@ class LossAnalysis {
     std::vector<HostIndex> unflushed;
     for (const LogLoss* copy : batch_.copies)
       if (copy->kind == LogLoss::Kind::power_lost && !was_ineligible(*copy)) unflushed.push_back(copy->broker);
-    std::sort(unflushed.begin(), unflushed.end());
+    std::ranges::sort(unflushed);
     if (!unflushed.empty())
       Analyzer::cite(explanation_, {StepKind::not_flushed,
                                     {"loss.not-flushed", {{"brokers", analyzer_.index.names(unflushed)}}},
@@ -431,7 +430,7 @@ class LossAnalysis {
       return explain_former_leader(elected, accepted);
     analyzer_.cite(explanation_, leader_outage(elected));
     if (election != nullptr && election->change.unclean) {
-      const bool requested = std::any_of(election->decisions.begin(), election->decisions.end(), [&](std::size_t id) {
+      const bool requested = std::ranges::any_of(election->decisions, [&](std::size_t id) {
         return analyzer_.facts.decisions[id].decided.decision == Decision::requested_election;
       });
       explanation_.cause = requested ? Cause::unclean_election_by_hand : Cause::unclean_election;
@@ -457,7 +456,7 @@ class LossAnalysis {
     const Instant failed = failure ? faults[*failure].begin.at : elected;
     constexpr Duration kUsualFetch = 20ms;
     const auto has_link = [](const Impairment& fault, HostIndex from, HostIndex to) {
-      return std::count(fault.links.begin(), fault.links.end(), std::pair{from, to}) > 0;
+      return std::ranges::contains(fault.links, std::pair{from, to});
     };
     const auto blocks_them = [&](const Impairment& fault) {
       const bool requests = has_link(fault, follower, ack_.broker), responses = has_link(fault, ack_.broker, follower);
@@ -483,7 +482,7 @@ class LossAnalysis {
       Explanation fault;
       analyzer_.cite(fault, copy->impairment);
       cite_replica(fault.steps.front());
-      explanation_.impairments.insert(fault.impairments.begin(), fault.impairments.end());
+      explanation_.impairments.insert_range(fault.impairments);
     }
     if (!removed.empty())
       Analyzer::cite(
@@ -553,15 +552,11 @@ Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload
   if (batch.undelivered != nullptr && !batch.ack->stale)
     cite_muted_connection(analyzer.index, producer, *batch.undelivered, finding);
   // The records are lost when a fault destroys the last copy, or else when a leader without them takes over.
-  const bool destroyed =
-      !batch.copies.empty() &&
-      std::all_of(batch.copies.begin(), batch.copies.end(),
-                  [&](const LogLoss* copy) {
-                    return copy->impairment && (batch.successor == nullptr || copy->stamp <= batch.successor->stamp);
-                  }) &&
-      (batch.successor == nullptr || std::any_of(batch.copies.begin(), batch.copies.end(), [&](const LogLoss* copy) {
-         return copy->broker == batch.successor->broker;
-       }));
+  const bool destroyed = !batch.copies.empty() && std::ranges::all_of(batch.copies, [&](const LogLoss* copy) {
+    return copy->impairment && (batch.successor == nullptr || copy->stamp <= batch.successor->stamp);
+  }) && (batch.successor == nullptr || std::ranges::any_of(batch.copies, [&](const LogLoss* copy) {
+           return copy->broker == batch.successor->broker;
+         }));
   if (destroyed || (batch.successor == nullptr && !batch.copies.empty()))
     finding.stamp = batch.copies.back()->stamp;
   else if (batch.successor != nullptr && batch.successor->stamp.at > payload.done)
@@ -583,7 +578,7 @@ void find_losses(Analyzer& analyzer) {
     std::set<std::pair<TopicPartition, Instant>> counted;
     analyzer.index.view.history().producer(producer)->payloads.each(
         [&, host = producer, &producer_verdict = verdict](PayloadId id, const Payload& payload) {
-          const bool lost = std::any_of(payload.runs.begin(), payload.runs.end(), [&](const RecordRun& records) {
+          const bool lost = std::ranges::any_of(payload.runs, [&](const RecordRun& records) {
             return producer_verdict.lost_records.count(records.first, records.first + records.count) > 0;
           });
           if (!lost || payload.state != Payload::State::acked || unreplicated.contains(id)) return;

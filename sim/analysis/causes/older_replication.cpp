@@ -63,7 +63,7 @@ bool explain_diverged_leader(const Analyzer& analyzer, const LostOffset& lost, E
 // Whether the leader that the follower asked had not yet led in the epoch of the truncated records, or in a later one.
 bool asked_outdated_leader(const Analyzer& analyzer, const LogLoss& copy, TopicPartition tp) {
   const std::vector<LeaderTerm>& terms = analyzer.index.partition_facts(tp).terms;
-  return std::none_of(terms.begin(), terms.end(), [&](const LeaderTerm& term) {
+  return std::ranges::none_of(terms, [&](const LeaderTerm& term) {
     return term.broker == analyzer.index.host_of(copy.leader) && term.stamp <= copy.stamp &&
            term.epoch >= copy.last_epoch;
   });
@@ -100,9 +100,8 @@ bool explain_isr_join(const Analyzer& analyzer, const LostOffset& lost, const Pa
                       Explanation& explanation) {
   const Scenario& scenario = analyzer.index.view.scenario();
   const std::vector<LeaderTerm>& terms = analyzer.index.partition_facts(explanation.partition).terms;
-  const auto term = std::find_if(terms.begin(), terms.end(), [&](const LeaderTerm& candidate) {
-    return candidate.epoch == join.change.before.leader_epoch;
-  });
+  const auto term = std::ranges::find_if(
+      terms, [&](const LeaderTerm& candidate) { return candidate.epoch == join.change.before.leader_epoch; });
   const bool below_epoch_start =
       !scenario.rules.isr_join_needs_epoch_start && term != terms.end() && term->log_end > lost.last;
   const bool outdated = (!scenario.rules.isr_checks_broker_epoch || scenario.cluster.zookeeper > 0) &&

@@ -1,4 +1,6 @@
 // Finds keys that have records in several partitions.
+#include <ranges>
+
 #include "core/client/librdkafka_producer/partitioner.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/run/world/producer_driver.hpp"
@@ -53,7 +55,7 @@ void blame_spread_keys(const Analyzer& analyzer, HostIndex host, Explanation& ex
   const PartitionChoice& table = analyzer.index.producer_spec(host).partition;
   for (const auto& [key, records] : analyzer.index.view.producer_driver(host)->turns) {
     const std::vector<int>& row = key == "others" ? table.others : table.by_key.at(key);
-    const std::set<int> partitions(row.begin(), row.end());
+    const std::set<int> partitions(std::from_range, row);
     if (partitions.size() < 2 || records < 2) continue;
     explanation.cause = Cause::key_salted;
     explanation.host = host;

@@ -46,7 +46,7 @@ class EffectAnalysis {
     std::vector<AffectedRanges> by_fault;
     for (const AffectedInputs& inputs : verdict.affected) {
       const ImpairmentId fault = fault_during(inputs);
-      auto matching = std::find_if(by_fault.begin(), by_fault.end(), [&](const AffectedRanges& known) {
+      auto matching = std::ranges::find_if(by_fault, [&](const AffectedRanges& known) {
         return known.outputs == inputs.outputs && known.fault == fault;
       });
       if (matching == by_fault.end()) matching = by_fault.insert(matching, {.outputs = inputs.outputs, .fault = fault});
@@ -114,8 +114,7 @@ class EffectAnalysis {
                              ? finding.client == group_.name
                              : matches_client(finding.client, pipeline_.name) && !finding.symptom.find("pipeline");
       const bool in_partition = !about_group || finding.partitions.empty() ||
-                                std::find(finding.partitions.begin(), finding.partitions.end(),
-                                          inputs.first.partition) != finding.partitions.end();
+                                std::ranges::contains(finding.partitions, inputs.first.partition);
       const bool in_time = (inputs.from == kNever || finding.to >= inputs.from) &&
                            (kind != SymptomKind::duplicated || finding.from <= inputs.until);
       if (finding.kind == kind && owner && in_partition && in_time && (first == nullptr || finding.from < first->from))
@@ -145,7 +144,7 @@ class EffectAnalysis {
       for (const SymptomKind kind : {SymptomKind::skipped, SymptomKind::passed})
         if (const Finding* skip = related(kind, inputs, true)) return skip->explanation;
       const auto other = [&](const MemberSpec& member) { return member.pipeline.to != pipeline_.to; };
-      if (std::any_of(group_.members.begin(), group_.members.end(), other))
+      if (std::ranges::any_of(group_.members, other))
         return {.steps = {{"reason.shared-group", {{"group", group_.name}}}}};
       return {};
     }
@@ -181,9 +180,8 @@ class EffectAnalysis {
 void find_pipeline_problems(Analyzer& analyzer, Result& result) {
   for (auto& [pipeline, figures] : result.effects)
     for (const GroupSpec& group : analyzer.index.view.scenario().consumers) {
-      const auto member =
-          std::find_if(group.members.begin(), group.members.end(),
-                       [&, &name = pipeline](const MemberSpec& spec) { return spec.pipeline.name == name; });
+      const auto member = std::ranges::find_if(
+          group.members, [&, &name = pipeline](const MemberSpec& spec) { return spec.pipeline.name == name; });
       if (member != group.members.end())
         figures.affected = EffectAnalysis{analyzer, group, *member}.find(analyzer.index.verdict.pipelines.at(pipeline));
     }

@@ -201,9 +201,8 @@ class PositionAnalysis {
     if (group_.prototype.commit != CommitMode::none || position_.last_commit == kNever) return false;
     for (const ReadProgress& progress : analyzer_.facts.waits.progress) {
       if (progress.partition != position_.partition || &analyzer_.index.group_spec(progress.group) != &group_) continue;
-      const auto next =
-          std::partition_point(progress.points.begin(), progress.points.end(),
-                               [&](const ProgressPoint& point) { return point.at < position_.last_commit; });
+      const auto next = std::ranges::partition_point(
+          progress.points, [&](const ProgressPoint& point) { return point.at < position_.last_commit; });
       return next != progress.points.begin() && std::prev(next)->position > position_.to.value();
     }
     return false;

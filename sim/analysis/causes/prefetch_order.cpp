@@ -11,8 +11,7 @@ namespace {
 // position. They are equal if there are no such points.
 std::pair<Instant, Instant> time_without_progress(const std::vector<ProgressPoint>& points, HostIndex member,
                                                   Instant at) {
-  const auto first =
-      std::partition_point(points.begin(), points.end(), [at](const ProgressPoint& point) { return point.at < at; });
+  const auto first = std::ranges::partition_point(points, [at](const ProgressPoint& point) { return point.at < at; });
   const auto end = std::find_if(first, points.end(), [&](const ProgressPoint& point) {
     return point.owner != member || point.position < 0 || point.position != first->position ||
            point.log_end <= point.position;
@@ -24,8 +23,7 @@ std::pair<Instant, Instant> time_without_progress(const std::vector<ProgressPoin
 // The records that the member's position passed between two points.
 std::int64_t records_returned(const std::vector<ProgressPoint>& points, HostIndex member, Instant from, Instant to) {
   const auto point_at = [&](Instant at) {
-    return std::partition_point(points.begin(), points.end(),
-                                [at](const ProgressPoint& point) { return point.at < at; });
+    return std::ranges::partition_point(points, [at](const ProgressPoint& point) { return point.at < at; });
   };
   const auto first = point_at(from), last = point_at(to);
   if (last == points.end() || first->owner != member || last->owner != member || first->position < 0) return 0;
@@ -41,7 +39,7 @@ void cite_shared_prefetch_queue(const FactIndex& index, const Wait& root, HostIn
   const MemberSpec& spec = index.view.consumer_driver(member)->member;
   if (spec.workers.threads > 0) return;  // such an application pauses partitions itself
   const std::vector<ReadProgress>& partitions = index.facts.waits.progress;
-  const auto own = std::find_if(partitions.begin(), partitions.end(), [&](const ReadProgress& progress) {
+  const auto own = std::ranges::find_if(partitions, [&](const ReadProgress& progress) {
     return progress.group == root.group && progress.partition == root.partition;
   });
   if (own == partitions.end()) return;

@@ -22,14 +22,14 @@ namespace {
 // When the first commit that passed the records was replicated. kNever if the history no longer has that commit.
 Instant time_of_commit(const GroupHistory& history, const Unworked& records) {
   const auto& dropped = history.partitions.at(records.partition).dropped;
-  const auto range = std::find_if(dropped.begin(), dropped.end(), [&](const auto& entry) {
+  const auto range = std::ranges::find_if(dropped, [&](const auto& entry) {
     return entry.second.member == records.member && entry.second.at == records.at;
   });
   const auto window = history.commits.find(records.partition);
   if (range == dropped.end() || window == history.commits.end()) return kNever;
   const CommitWindow& commits = window->second;
-  const auto passed = std::find_if(commits.begin(), commits.end(),
-                                   [&](const TrackedCommit& commit) { return commit.offset.value() > range->first; });
+  const auto passed =
+      std::ranges::find_if(commits, [&](const TrackedCommit& commit) { return commit.offset.value() > range->first; });
   if (passed == commits.end() || (passed == commits.begin() && commits.size() == kBurrowWindowSize)) return kNever;
   return passed->at;
 }

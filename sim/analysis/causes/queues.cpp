@@ -26,7 +26,7 @@ class QueueAnalysis {
  private:
   const QueueEvent* first_event(QueueEvent::Kind kind, const std::vector<std::size_t>& servers) const {
     for (const QueueEvent& event : queues_.events)
-      if (event.kind == kind && std::find(servers.begin(), servers.end(), event.server) != servers.end()) return &event;
+      if (event.kind == kind && std::ranges::contains(servers, event.server)) return &event;
     return nullptr;
   }
 

@@ -173,8 +173,8 @@ class RealGroupRules {
       by_assignment[pause.next != nullptr ? pause.next->assigned : kNever].push_back(pause);
     std::size_t number = 0;
     for (const auto& [assigned, pauses] : by_assignment) {
-      const OutsidePause& longest = *std::max_element(
-          pauses.begin(), pauses.end(), [](const auto& a, const auto& b) { return a.length() < b.length(); });
+      const OutsidePause& longest =
+          *std::ranges::max_element(pauses, [](const auto& a, const auto& b) { return a.length() < b.length(); });
       Finding finding =
           finding_of(SymptomKind::pause, FindingType::pause, longest.length().count(), {longest.previous->released, 0});
       finding.to = longest.end;

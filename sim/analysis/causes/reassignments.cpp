@@ -3,7 +3,6 @@
 #include <map>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/id_map.hpp"
 #include "core/log/log.hpp"
 #include "core/protocol/catalogue.hpp"
@@ -11,7 +10,6 @@
 
 namespace kafkasim::sim {
 namespace {
-
 
 /// One reassignment of one partition.
 struct Move {
@@ -32,7 +30,7 @@ std::vector<Move> moves_of(const Facts& facts, TopicPartition tp, const Partitio
     if (change.after.is_reassigning()) moves.back().adding = change.after.adding;
     if (change.after.is_reassigning() || !change.before.is_reassigning()) continue;
     moves.back().end = fact.stamp.at;
-    moves.back().completed = std::any_of(fact.decisions.begin(), fact.decisions.end(), [&](std::size_t id) {
+    moves.back().completed = std::ranges::any_of(fact.decisions, [&](std::size_t id) {
       return facts.decisions[id].decided.decision == Decision::reassignment_completed;
     });
   }
@@ -62,11 +60,12 @@ std::vector<BrokerId> needed_replicas(const Analyzer& analyzer, const Move& move
   const PartitionRegistration* partition = analyzer.index.registration(move.partition, middle);
   if (partition == nullptr) return {};
   const bool copied =
-      std::all_of(move.adding.begin(), move.adding.end(), [&](BrokerId id) { return has_element(partition->isr, id); });
+      std::ranges::all_of(move.adding, [&](BrokerId id) { return std::ranges::contains(partition->isr, id); });
   if (partition->leader.known() && !copied) return {partition->leader};
   std::vector<BrokerId> needed = partition->replicas;
   std::erase_if(needed, [&](BrokerId id) {
-    return has_element(move.adding, id) || (partition->leader.known() && has_element(partition->removing, id));
+    return std::ranges::contains(move.adding, id) ||
+           (partition->leader.known() && std::ranges::contains(partition->removing, id));
   });
   return needed;
 }
@@ -81,7 +80,7 @@ ImpairmentId blocking_damage(const Analyzer& analyzer, const Move& move) {
     const core::Log* copy = view.log(move.partition, broker);
     return copy != nullptr && source->is_unreadable(copy->log_end());
   };
-  if (source == nullptr || std::none_of(move.adding.begin(), move.adding.end(), is_blocked)) return std::nullopt;
+  if (source == nullptr || std::ranges::none_of(move.adding, is_blocked)) return std::nullopt;
   ImpairmentId damage;
   for (std::size_t id = 0; id < analyzer.facts.impairments.size(); ++id)
     if (const Impairment& fault = analyzer.facts.impairments[id];
@@ -136,9 +135,9 @@ Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::
     if (fact.decided.observed > 0)
       Analyzer::cite(explanation, {"reason.in-sync-traffic", {{"rate", Bytes{fact.decided.observed}}}});
   } else if (move.completed && !move.adding.empty() &&
-             std::all_of(
-                 analyzer.facts.impairments.begin(), analyzer.facts.impairments.end(),
-                 [&](const Impairment& fault) { return fault.end.at < move.begin.at || fault.begin.at > move.end; })) {
+             std::ranges::all_of(analyzer.facts.impairments, [&](const Impairment& fault) {
+               return fault.end.at < move.begin.at || fault.begin.at > move.end;
+             })) {
     explanation.cause = Cause::reassignment_copies_the_log;
     Analyzer::cite(explanation, {"reason.copies-the-log"});
   }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/record/recorder/activity.hpp"
@@ -139,8 +138,7 @@ class ShareAnalysis {
       find_incidents(tp, partition, passed, found);
     }
     // Analyzer::add() merges a finding only into recent ones.
-    std::stable_sort(found.begin(), found.end(),
-                     [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
+    std::ranges::stable_sort(found, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
     for (Finding& finding : found) analyzer_.add(std::move(finding));
   }
 
@@ -233,7 +231,7 @@ class ShareAnalysis {
                            .steps = {{StepKind::outcome, {"reason.share.offsets-reused"}}},
                            .partition = tp};
     for (const Finding& loss : analyzer_.findings) {
-      if (loss.kind != SymptomKind::lost || !has_element(loss.partitions, tp)) continue;
+      if (loss.kind != SymptomKind::lost || !std::ranges::contains(loss.partitions, tp)) continue;
       finding.stamp = loss.stamp;
       finding.explanation.append(loss.explanation);
       break;
@@ -252,8 +250,8 @@ class ShareAnalysis {
 
   // A member cannot acknowledge a record that it no longer holds.
   void explain_error(Finding& finding) const {
-    const auto failure = std::find_if(index_.facts.failures.begin(), index_.facts.failures.end(),
-                                      [&](const FailureFact& fact) { return fact.stamp == finding.stamp; });
+    const auto failure = std::ranges::find_if(index_.facts.failures,
+                                              [&](const FailureFact& fact) { return fact.stamp == finding.stamp; });
     if (failure == index_.facts.failures.end()) return;
     // In the implicit mode, a poll loop has no other reason for this exception.
     if (failure->error == ErrorCode::ILLEGAL_STATE && !group_.prototype.manual &&
@@ -351,8 +349,7 @@ void explain_share_throughput(const Analyzer& analyzer, std::int32_t group, Expl
         analyzer.index.view.share_history(analyzer.index.group_spec(group).name)->find(progress.partition);
     if (partition == nullptr) continue;
     const auto after = [&](Instant at) {
-      return std::partition_point(progress.points.begin(), progress.points.end(),
-                                  [at](const ProgressPoint& point) { return point.at <= at; });
+      return std::ranges::partition_point(progress.points, [at](const ProgressPoint& point) { return point.at <= at; });
     };
     const auto first = after(std::max(from, partition->started.at)), end = after(to);
     if (end - first < 2) continue;
@@ -382,7 +379,7 @@ void name_share_groups(const FactIndex& index, Message& message) {
   const auto is_share_group = [&](const std::string& name) { return index.view.share_history(name) != nullptr; };
   for (MessageArgument argument : std::vector<MessageArgument>{message.arguments()}) {
     if ((argument.name == "group" || argument.name == "client") && message.lists("kind") &&
-        std::all_of(argument.names.begin(), argument.names.end(), is_share_group))
+        std::ranges::all_of(argument.names, is_share_group))
       message.set({"kind", "share"});
     const std::vector<Message> before = argument.messages;
     for (Message& part : argument.messages) name_share_groups(index, part);

@@ -29,9 +29,8 @@ void each_slow_attempt(const FactIndex& index, HostIndex consumer, Instant from,
   const auto found = consumers.find(consumer);
   if (found == consumers.end()) return;
   const std::vector<SlowAttempt>& attempts = found->second.attempts;
-  auto attempt = std::partition_point(attempts.begin(), attempts.end(), [&](const SlowAttempt& earlier) {
-    return earlier.begin + found->second.longest <= from;
-  });
+  auto attempt = std::ranges::partition_point(
+      attempts, [&](const SlowAttempt& earlier) { return earlier.begin + found->second.longest <= from; });
   for (; attempt != attempts.end() && attempt->begin <= to; ++attempt)
     if (attempt->end() > from)
       if (const Instant end = end_of_attempt(index, consumer, *attempt); end > from) visit(*attempt, end);
@@ -39,8 +38,8 @@ void each_slow_attempt(const FactIndex& index, HostIndex consumer, Instant from,
 
 // The first point at or after a time, or the last point.
 const ProgressPoint& progress_at(const ReadProgress& progress, Instant at) {
-  const auto next = std::partition_point(progress.points.begin(), progress.points.end(),
-                                         [&](const ProgressPoint& point) { return point.at < at; });
+  const auto next =
+      std::ranges::partition_point(progress.points, [&](const ProgressPoint& point) { return point.at < at; });
   return next == progress.points.end() ? progress.points.back() : *next;
 }
 
@@ -122,9 +121,8 @@ void explain_by_slow_records(const Analyzer& analyzer, const std::vector<WaitWin
     from = std::min(from, window.from);
     to = std::max(to, window.to);
     const std::vector<Backlog>& backlog = window.root->backlog;
-    auto entry = std::partition_point(backlog.begin(), backlog.end(), [&](const Backlog& earlier) {
-      return samples[earlier.sample].at <= window.from;
-    });
+    auto entry = std::ranges::partition_point(
+        backlog, [&](const Backlog& earlier) { return samples[earlier.sample].at <= window.from; });
     for (; entry != backlog.end() && samples[entry->sample].at <= window.to; ++entry)
       delay = std::max(delay, entry->age);
     // A record can also wait behind the backlog that an earlier slow record has left.

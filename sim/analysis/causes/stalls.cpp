@@ -85,8 +85,7 @@ void cite_failures(const Analyzer& analyzer, const OutageWindow& window, Explana
     const Duration overlap = std::min(failure.last, window.end) - std::max(failure.stamp.at, window.begin);
     const bool expired = is_call_timeout(failure.error) || failure.error == ErrorCode::LOCAL_MSG_TIMED_OUT;
     if (failure.host != window.producer || overlap < Duration{} || failure.source != FailureFact::Source::batch ||
-        (expired && !failure.rejection) ||
-        std::count(failure.partitions.begin(), failure.partitions.end(), window.partition) == 0)
+        (expired && !failure.rejection) || !std::ranges::contains(failure.partitions, window.partition))
       continue;
     const bool spans = overlap > window.length() / 2;
     if (explanation.empty() || (spans && config.retries == 0 && failure.rejection)) {
@@ -133,8 +132,7 @@ std::vector<OutageWindow> stall_windows(const Analyzer& analyzer, std::int32_t g
   if (!spec.share()) return windows;
   const std::vector<Stamp>& samples = analyzer.facts.waits.samples;
   for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group)) {
-    const auto end =
-        std::find_if(root->backlog.begin(), root->backlog.end(), [](const Backlog& entry) { return entry.has_record; });
+    const auto end = std::ranges::find_if(root->backlog, [](const Backlog& entry) { return entry.has_record; });
     if (end == root->backlog.begin()) continue;
     windows.push_back({0, analyzer.wait(root->wait).partition, samples[root->backlog.front().sample].at,
                        samples[std::prev(end)->sample].at});
@@ -171,7 +169,7 @@ using PausesByPartition = IdMap<TopicPartition, std::vector<std::pair<std::size_
 // Whether a pause of another rebalance contains this one. Of two equal pauses, the later rebalance counts.
 bool is_contained(const PausesByPartition& pauses, std::size_t rebalance, const Rebalance::Pause& pause) {
   const auto& others = pauses.at(pause.partition);
-  return std::any_of(others.begin(), others.end(), [&](const auto& other) {
+  return std::ranges::any_of(others, [&](const auto& other) {
     return other.second.begin <= pause.begin && pause.end <= other.second.end &&
            (other.second != pause || other.first > rebalance);
   });
@@ -230,7 +228,7 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
       finding.weight = longest.length() >= kLongStall ? 91 : longest.length() >= 1s ? 73 : 0;
       // A pause can last through several rebalances. The key events show it once.
       const auto is_repeated = [&](const Rebalance::Pause& pause) { return is_contained(by_partition, i, pause); };
-      if (finding.weight > 0 && std::all_of(pauses.begin(), pauses.end(), is_repeated)) finding.weight = 0;
+      if (finding.weight > 0 && std::ranges::all_of(pauses, is_repeated)) finding.weight = 0;
       analyzer.add(std::move(finding));
     }
     if (!long_rebalance || i == 0) continue;

@@ -71,7 +71,7 @@ bool proves(const Proof& proof, const FindingStep& step, const Impairment& fault
   if (!interrupts_step(proof.effect) && step.stamp.at < fault.begin.at) return false;
   const auto has_machine = [&](const auto& ends) { return step.is_about(ends.first) || step.is_about(ends.second); };
   return proof.place == anywhere || step.is_about(fault.host) ||
-         (proof.place == link && std::any_of(fault.links.begin(), fault.links.end(), has_machine));
+         (proof.place == link && std::ranges::any_of(fault.links, has_machine));
 }
 
 void link_fault(const Impairment& fault, FindingStep& own, Explanation& explanation) {
@@ -91,8 +91,7 @@ void link_fault(const Impairment& fault, FindingStep& own, Explanation& explanat
 // requests cannot pass a network partition.
 FaultEffect effect_without_proof(const Finding& finding, const Impairment& fault) {
   const std::vector<FindingStep>& steps = finding.explanation.steps;
-  const bool has_only_faults =
-      std::all_of(steps.begin(), steps.end(), [](const FindingStep& step) { return step.is_fault(); });
+  const bool has_only_faults = std::ranges::all_of(steps, [](const FindingStep& step) { return step.is_fault(); });
   if (has_only_faults && finding.explanation.cause != Cause::unknown) return led_to_step;
   if (finding.kind == SymptomKind::lost && fault.kind == ImpairmentKind::data_lost) return led_to_step;
   const Decision first = steps.front().decision;
@@ -151,7 +150,7 @@ void complete_steps(const Facts& facts, Finding& finding) {
   if (has_record_history(finding.kind) || finding.kind == SymptomKind::errors) step_order::link_faults(facts, finding);
   const std::vector<step_order::Place> places = step_order::places_of(facts, finding);
   std::vector<std::size_t> order(steps.size());
-  std::iota(order.begin(), order.end(), 0);
+  std::ranges::iota(order, 0);
   stable_order(order, [&](std::size_t a, std::size_t b) { return places[a] < places[b]; });
   std::vector<FindingStep> cited = std::exchange(steps, {});
   for (const std::size_t i : order) {

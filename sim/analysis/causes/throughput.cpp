@@ -30,8 +30,7 @@ struct GroupLoad {
 // Adds a partition's progress between two times. The member must have kept the partition and not moved back in it.
 void add_partition(GroupLoad& load, const ReadProgress& progress, HostIndex member, Instant from, Instant to) {
   const auto by_time = [&](Instant at) {
-    return std::partition_point(progress.points.begin(), progress.points.end(),
-                                [&](const ProgressPoint& point) { return point.at <= at; });
+    return std::ranges::partition_point(progress.points, [&](const ProgressPoint& point) { return point.at <= at; });
   };
   const auto end = by_time(to), first = by_time(from);
   if (end - first < 2) return;
@@ -58,8 +57,8 @@ Instant steady_since(const WaitFacts& waits, std::int32_t group, HostIndex membe
   for (const ReadProgress& progress : waits.progress) {
     if (progress.group != group) continue;
     const ProgressPoint* previous = nullptr;
-    const auto first = std::partition_point(progress.points.begin(), progress.points.end(),
-                                            [&](const ProgressPoint& point) { return point.at <= from; });
+    const auto first =
+        std::ranges::partition_point(progress.points, [&](const ProgressPoint& point) { return point.at <= from; });
     for (auto next = first; next != progress.points.end() && next->at <= to; ++next) {
       const ProgressPoint& point = *next;
       const bool changed = previous != nullptr && (previous->owner != point.owner || previous->position < 0 ||
@@ -93,7 +92,7 @@ std::optional<Cause> cause_of_skew(const FactIndex& index, const GroupLoad& load
   const std::string& topic = index.view.names().topic(load.busiest_partition.topic);
   std::optional<Cause> cause;
   for (const ProducerSpec& producer : index.view.scenario().producers) {
-    if (std::count(producer.topics.begin(), producer.topics.end(), topic) == 0) continue;
+    if (!std::ranges::contains(producer.topics, topic)) continue;
     const PartitionChoice::Kind choice = producer.partition.kind;
     if (choice == PartitionChoice::Kind::round_robin) continue;
     if (choice != PartitionChoice::Kind::fixed && has_hot_key(producer.key, load)) return Cause::hot_key;
@@ -135,8 +134,8 @@ Span growth_of_backlog(const WaitFacts& waits, std::int32_t group, std::optional
   std::map<Instant, std::int64_t> totals;
   for (const ReadProgress& progress : waits.progress) {
     if (progress.group != group) continue;
-    auto point = std::partition_point(progress.points.begin(), progress.points.end(),
-                                      [&](const ProgressPoint& earlier) { return earlier.at < earliest; });
+    auto point = std::ranges::partition_point(progress.points,
+                                              [&](const ProgressPoint& earlier) { return earlier.at < earliest; });
     for (; point != progress.points.end() && point->at <= during.end; ++point)
       if (point->position >= 0 && (!member || point->owner == member))
         totals[point->at] += point->log_end - point->position;

@@ -16,8 +16,7 @@ Duration configured_wait_of(const View& view, const GroupSpec& group) {
     if (tp.topic == previous) continue;
     previous = tp.topic;
     for (const ProducerSpec& producer : view.scenario().producers)
-      if (producer.config.linger > linger &&
-          std::count(producer.topics.begin(), producer.topics.end(), view.names().topic(tp.topic)) > 0)
+      if (producer.config.linger > linger && std::ranges::contains(producer.topics, view.names().topic(tp.topic)))
         linger = producer.config.linger;
   }
   return linger + (group.prototype.config.fetch_min_bytes > 1 ? group.prototype.config.fetch_max_wait : Duration{});

@@ -1,7 +1,6 @@
 // Checks the short causes of a wait against the recorded events. Each time in such a sentence is that of an event.
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/claims/predicates.hpp"
 #include "sim/record/facts/control_facts.hpp"
@@ -110,7 +109,7 @@ bool was_cut(In in) {
     for (const std::pair<HostIndex, HostIndex>& link :
          {std::pair{process(in), host(in, "peer")}, std::pair{host(in, "peer"), process(in)}})
       if (fault.kind == ImpairmentKind::partitioned && is_time(in, "from", fault.begin.at) &&
-          is_time(in, "to", fault.end.at) && std::binary_search(fault.links.begin(), fault.links.end(), link))
+          is_time(in, "to", fault.end.at) && std::ranges::binary_search(fault.links, link))
         return true;
   return false;
 }
@@ -119,7 +118,7 @@ bool was_cut(In in) {
 bool lost_role(In in) {
   const BrokerId id = broker(in, first_name(in.clause, "host"));
   const auto holds = [&](const PartitionRegistration& state) {
-    return in.operand == "leader" ? state.leader == id : has_element(state.isr, id);
+    return in.operand == "leader" ? state.leader == id : std::ranges::contains(state.isr, id);
   };
   const bool expires = in.clause.find("expiry") != nullptr || in.clause.find("restart") != nullptr;
   for (const PartitionFact& fact : changes(in))
@@ -145,7 +144,8 @@ bool kept_role(In in) {
   Instant last_change = kEarliest;
   for (const PartitionFact& fact : changes(in)) {
     if (!is_during(fact.stamp.at)) continue;
-    if (in.operand == "leader" ? fact.change.after.leader != id : !has_element(fact.change.after.isr, id)) return false;
+    if (in.operand == "leader" ? fact.change.after.leader != id : !std::ranges::contains(fact.change.after.isr, id))
+      return false;
     last_change = fact.stamp.at;
   }
   bool has_stated_end = in.clause.find("deleted") == nullptr;
@@ -169,9 +169,9 @@ bool was_unavailable(In in) {
     if (first != nullptr && !holds) return is_time(in, "to", fact.stamp.at);
     if (first == nullptr && holds && is_time(in, "from", fact.stamp.at)) first = &fact;
     if (first == nullptr) continue;
-    if (has_element(after.isr, broker(in, first_name(in.clause, "missing")))) return false;
+    if (std::ranges::contains(after.isr, broker(in, first_name(in.clause, "missing")))) return false;
     if (in.clause.find("last") != nullptr &&
-        !has_element(first->change.before.isr, broker(in, first_name(in.clause, "last"))))
+        !std::ranges::contains(first->change.before.isr, broker(in, first_name(in.clause, "last"))))
       return false;
   }
   return first != nullptr && is_time(in, "to", kNever);
@@ -193,7 +193,7 @@ bool was_cut_from_controller(In in) {
     for (const HostIndex server : in.run.facts.control->servers)
       for (const auto& link : {std::pair{host(in, in.operand), server}, std::pair{server, host(in, in.operand)}})
         if (fault.kind == ImpairmentKind::partitioned && fault.begin.at <= in.at &&
-            std::binary_search(fault.links.begin(), fault.links.end(), link))
+            std::ranges::binary_search(fault.links, link))
           return true;
   return false;
 }
@@ -341,7 +341,7 @@ bool kept_session(In in) {
       continue;
     for (const auto& [from, to] : fault.links) {
       if (from != host(in) && to != host(in)) continue;
-      if (std::count(servers.begin(), servers.end(), from == host(in) ? to : from) > 0) return false;
+      if (std::ranges::contains(servers, from == host(in) ? to : from)) return false;
       is_cut = true;
     }
   }

@@ -100,8 +100,7 @@ void check_finding(const RunStates& run, Finding& finding, std::vector<std::stri
         rejected.push_back(single);
       }
   if (!rejected.empty())
-    remove_clauses(finding.explanation,
-                   [&](const Message& single) { return std::count(rejected.begin(), rejected.end(), single) > 0; });
+    remove_clauses(finding.explanation, [&](const Message& single) { return std::ranges::contains(rejected, single); });
   // Two causes are named together or not at all.
   const std::size_t failures_of_steps = failures.size();
   for (const FindingStep& cause : finding.causes)

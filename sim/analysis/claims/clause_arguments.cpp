@@ -1,6 +1,7 @@
 #include "sim/analysis/claims/clause_arguments.hpp"
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
+
 #include "core/base/invariant.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -117,7 +118,7 @@ std::vector<TopicPartition> partition_scope(In in) {
 }
 
 bool is_in_scope(const std::vector<TopicPartition>& scope, TopicPartition tp) {
-  return scope.empty() || has_element(scope, tp);
+  return scope.empty() || std::ranges::contains(scope, tp);
 }
 
 std::int32_t group_in(In in) {

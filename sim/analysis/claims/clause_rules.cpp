@@ -407,8 +407,7 @@ std::vector<ClauseCondition> conditions_of(const Message& clause) {
   static const std::vector<TemplateConditions> kByTemplate = read_rules();
   std::vector<ClauseCondition> conditions;
   for (const TemplateConditions& row : kByTemplate)
-    if (row.wording.has_template_of(clause))
-      conditions.insert(conditions.end(), row.conditions.begin(), row.conditions.end());
+    if (row.wording.has_template_of(clause)) conditions.append_range(row.conditions);
   return conditions;
 }
 

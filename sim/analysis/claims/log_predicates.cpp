@@ -150,8 +150,8 @@ bool blocked_reassignment(In in, const PartitionFacts& facts) {
     if (state.adding.empty() && state.removing.empty()) continue;
     for (const Impairment& fault : in.run.facts.impairments) {
       const BrokerId broker = in.run.facts.hosts[fault.host].broker;
-      const bool is_new = std::count(state.adding.begin(), state.adding.end(), broker) > 0;
-      const bool is_old = !is_new && std::count(state.replicas.begin(), state.replicas.end(), broker) > 0;
+      const bool is_new = std::ranges::contains(state.adding, broker);
+      const bool is_old = !is_new && std::ranges::contains(state.replicas, broker);
       const bool is_outage = is_host_outage(fault.kind) && fault.end.at > fact.stamp.at;
       if (selected(in, {{"new-replica", is_new && is_outage},
                         {"old-replica", is_old && is_outage},

@@ -85,7 +85,7 @@ bool has_resumed(In in) {
   if (client == nullptr) return false;
   const MirrorSpec& spec = *in.run.view.scenario().mirror;
   const FailoverOffsets offsets = client->offsets;
-  const bool listed = std::find(spec.groups.begin(), spec.groups.end(), name) != spec.groups.end();
+  const bool listed = std::ranges::contains(spec.groups, name);
   const bool syncs = offsets == synced && spec.syncs_group_offsets && states(in, "interval", spec.sync_interval);
   const bool emits = states(in, "interval", spec.checkpoint_interval);
   for (const auto& [tp, resumed] : client->partitions) {

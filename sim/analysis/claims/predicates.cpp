@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/analysis/claims/clause_arguments.hpp"
@@ -17,7 +16,7 @@ namespace predicates {
 
 template <class Range, class Test>
 bool any(const Range& range, const Test& test) {
-  return std::any_of(range.begin(), range.end(), test);
+  return std::ranges::any_of(range, test);
 }
 
 std::optional<HostIndex> host_in(In in) { return in.run.host(name_in(in, in.operand)); }
@@ -178,9 +177,9 @@ using State = const PartitionRegistration&;
 bool leads(In in, State state) { return state.leader == broker_in(in); }
 bool does_not_lead(In in, State state) { return state.leader != broker_in(in); }
 bool has_no_leader(In /*in*/, State state) { return !state.leader.known(); }
-bool is_replica(In in, State state) { return has_element(state.replicas, broker_in(in)); }
-bool is_in_isr(In in, State state) { return has_element(state.isr, broker_in(in)); }
-bool is_outside_isr(In in, State state) { return !has_element(state.isr, broker_in(in)); }
+bool is_replica(In in, State state) { return std::ranges::contains(state.replicas, broker_in(in)); }
+bool is_in_isr(In in, State state) { return std::ranges::contains(state.isr, broker_in(in)); }
+bool is_outside_isr(In in, State state) { return !std::ranges::contains(state.isr, broker_in(in)); }
 bool has_isr_size(In in, State state) { return std::ssize(state.isr) == number_in(in, in.operand); }
 bool has_one_replica(In /*in*/, State state) { return state.replicas.size() == 1; }
 bool is_reassigned(In /*in*/, State state) { return !state.adding.empty() || !state.removing.empty(); }
@@ -188,7 +187,7 @@ bool is_reassigned(In /*in*/, State state) { return !state.adding.empty() || !st
 bool has_removed_replica(In in, State state) {
   for (const Impairment& fault : in.run.facts.impairments)
     if (fault.entry && in.run.view.scenario().timeline[*fault.entry].is<verbs::RemoveBroker>() &&
-        has_element(state.replicas, in.run.facts.hosts[fault.host].broker))
+        std::ranges::contains(state.replicas, in.run.facts.hosts[fault.host].broker))
       return true;
   return false;
 }

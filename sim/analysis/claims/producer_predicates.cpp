@@ -1,5 +1,6 @@
 // Predicates on producers: their batches, acknowledgements, settings and latency, and the failures of any client.
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "core/client/librdkafka_producer/partitioner.hpp"
@@ -99,7 +100,7 @@ bool was_acknowledged(In in) {
 }
 
 bool spreads(In in, const std::vector<int>& partitions) {
-  return states(in, "count", std::ssize(std::set<int>(partitions.begin(), partitions.end())));
+  return states(in, "count", std::ssize(std::set<int>(std::from_range, partitions)));
 }
 
 // The arguments name the producer and its hash function.

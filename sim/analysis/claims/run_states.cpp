@@ -48,8 +48,8 @@ RunStates::RunStates(const View& run_view, const Facts& recorded, const Result& 
   for (const ControlOutage& outage : facts.control->outages)
     changes_.insert(changes_.end(), {outage.begin().at, outage.end.at});
   for (const OutdatedMetadata& time : facts.outdated_metadata) changes_.insert(changes_.end(), {time.from, time.to});
-  std::sort(changes_.begin(), changes_.end());
-  changes_.erase(std::unique(changes_.begin(), changes_.end()), changes_.end());
+  std::ranges::sort(changes_);
+  changes_.erase(std::ranges::unique(changes_).begin(), changes_.end());
 }
 
 std::optional<HostIndex> RunStates::host(const std::string& printed) const {
@@ -64,7 +64,7 @@ std::vector<HostIndex> RunStates::hosts_named(std::string_view printed) const {
   std::vector<HostIndex> named;
   while (true) {
     if (const auto found = hosts_by_any_name_.find(printed); found != hosts_by_any_name_.end())
-      named.insert(named.end(), found->second.begin(), found->second.end());
+      named.append_range(found->second);
     const std::size_t space = printed.find(' ');
     if (space == std::string_view::npos) return named;
     printed.remove_prefix(space + 1);
@@ -83,7 +83,7 @@ TopicPartition RunStates::partition(const std::string& printed) const {
 std::int32_t RunStates::group(const std::string& name) const { return value_or(groups_, name, -1); }
 
 bool RunStates::has_fault(HostIndex host, ImpairmentKind kind, Instant at) const {
-  return std::any_of(faults_of(host).begin(), faults_of(host).end(), [&](const Impairment* fault) {
+  return std::ranges::any_of(faults_of(host), [&](const Impairment* fault) {
     return fault->kind == kind && fault->begin.at <= at && at < fault->end.at;
   });
 }
@@ -97,8 +97,7 @@ std::vector<const PartitionRegistration*> RunStates::registrations(TopicPartitio
   const auto found = facts.partitions.find(tp);
   if (found == facts.partitions.end() || found->second.changes.empty()) return {view.metadata().partition(tp)};
   const std::vector<PartitionFact>& changes = found->second.changes;
-  auto next = std::partition_point(changes.begin(), changes.end(),
-                                   [&](const PartitionFact& fact) { return fact.stamp.at <= from; });
+  auto next = std::ranges::partition_point(changes, [&](const PartitionFact& fact) { return fact.stamp.at <= from; });
   const PartitionRegistration& first = next == changes.begin() ? next->change.before : std::prev(next)->change.after;
   std::vector<const PartitionRegistration*> states{first.replicas.empty() ? nullptr : &first};
   for (; next != changes.end() && next->stamp.at <= to; ++next) states.push_back(&next->change.after);
@@ -119,8 +118,8 @@ Instant RunStates::metadata_known_at(Instant at) const {
 
 std::vector<Instant> RunStates::changes_in(Span span) const {
   std::vector<Instant> times{span.begin};
-  times.insert(times.end(), std::upper_bound(changes_.begin(), changes_.end(), span.begin),
-               std::upper_bound(changes_.begin(), changes_.end(), std::max(span.begin, span.end)));
+  times.insert(times.end(), std::ranges::upper_bound(changes_, span.begin),
+               std::ranges::upper_bound(changes_, std::max(span.begin, span.end)));
   return times;
 }
 

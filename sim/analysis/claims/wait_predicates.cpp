@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "core/base/client_quota.hpp"
-#include "core/base/has_element.hpp"
 #include "core/protocol/settings/kafka_setting.hpp"
 #include "sim/analysis/claims/clause_arguments.hpp"
 #include "sim/common/util/strings.hpp"
@@ -21,7 +20,7 @@ bool has_listed_properties(In in, const Wait& wait) {
       {"unlimited", wait.limit == 0},  {"error", wait.error != ErrorCode::NONE}, {"transactions", of_transactions},
       {"offsets", !of_transactions},   {"own-producer", wait.peer != wait.host}};
   for (const Case& property : properties)
-    if (!property.holds && has_element(split_at(in.operand, ","), property.operand)) return false;
+    if (!property.holds && std::ranges::contains(split_at(in.operand, ","), property.operand)) return false;
   return true;
 }
 
@@ -53,19 +52,19 @@ bool touches(const WaitFacts& waits, const WaitEdge& edge, Span span) {
 bool has_stated_edge(In in, const std::optional<Span>& period) {
   const WaitFacts& waits = in.run.facts.waits;
   const auto kinds = split_at(in.operand, ",");
-  const auto is_listed = [&](WaitKind kind) { return has_element(kinds, name(kind)); };
+  const auto is_listed = [&](WaitKind kind) { return std::ranges::contains(kinds, name(kind)); };
   const auto is_stated = [&](const WaitEdge* edge) {
     const Wait& wait = waits.waits[edge->to];
     return is_listed(wait.kind) && (!period || touches(waits, *edge, *period)) && states_wait(in, wait);
   };
   if (in.clause.find("host") != nullptr) {
     for (const HostIndex host : in.run.hosts_named(name_in(in, "host")))
-      if (std::any_of(in.run.edges_by_host[host].begin(), in.run.edges_by_host[host].end(), is_stated)) return true;
+      if (std::ranges::any_of(in.run.edges_by_host[host], is_stated)) return true;
     return false;
   }
   for (std::size_t kind = 0; kind < in.run.edges_by_kind.size(); ++kind)
     if (const std::vector<const WaitEdge*>& edges = in.run.edges_by_kind[kind];
-        is_listed(static_cast<WaitKind>(kind)) && std::any_of(edges.begin(), edges.end(), is_stated))
+        is_listed(static_cast<WaitKind>(kind)) && std::ranges::any_of(edges, is_stated))
       return true;
   return false;
 }
@@ -74,7 +73,8 @@ bool has_stated_edge(In in, const std::optional<Span>& period) {
 bool was_seen(In in) {
   for (const ControlOutage& outage : in.run.facts.control->outages)
     for (const ControlOutage::Phase& phase : outage.phases)
-      if (has_element(split_at(in.operand, ","), name(phase.block.wait.kind)) && states_wait(in, phase.block.wait))
+      if (std::ranges::contains(split_at(in.operand, ","), name(phase.block.wait.kind)) &&
+          states_wait(in, phase.block.wait))
         return true;
   return has_stated_edge(in, std::nullopt);
 }
@@ -152,7 +152,7 @@ bool is_client_setting(In in, const KafkaSetting& setting, std::int64_t stated) 
   };
   if (in.clause.find("host") != nullptr) {
     const std::vector<HostIndex> named = in.run.hosts_named(name_in(in, "host"));
-    return std::any_of(named.begin(), named.end(), has_value);
+    return std::ranges::any_of(named, has_value);
   }
   for (HostIndex host = 0; host < static_cast<HostIndex>(in.run.facts.hosts.size()); ++host)
     if (has_value(host) && concerns(in, host)) return true;
@@ -180,7 +180,7 @@ bool has_setting(In in) {
 bool waited_for_flush(In in) {
   const MessageArgument* stated = in.clause.find("flush");
   const std::vector<Wait>& waits = in.run.facts.waits.waits;
-  return stated == nullptr || std::any_of(waits.begin(), waits.end(), [&](const Wait& wait) {
+  return stated == nullptr || std::ranges::any_of(waits, [&](const Wait& wait) {
            return wait.kind == WaitKind::disk && wait.limit == stated->number;
          });
 }

@@ -18,7 +18,7 @@ Instant exact_time(Instant sampled, const Message& sentence, Span wait) {
     if (argument.type == MessageArgument::Type::time) events.push_back(kStart + Duration{argument.number});
   events.insert(events.end(), {wait.begin, wait.end});
   const auto is_near = [&](Instant event) { return std::chrono::abs(event - sampled) <= tolerance; };
-  const auto found = std::find_if(events.begin(), events.end(), is_near);
+  const auto found = std::ranges::find_if(events, is_near);
   return std::clamp(found == events.end() ? sampled : *found, wait.begin, wait.end);
 }
 

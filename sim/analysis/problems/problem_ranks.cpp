@@ -80,10 +80,10 @@ std::int64_t ProblemRanks::measured(const Problem& problem) {
   const std::int64_t count = harmful_records(problem);
   if (count <= 0) return rank_in_class(ProblemClass::harmless, problem.total);
   const ProblemClass own = class_of_figure(row_of(problem.figure));
-  const bool is_shown = own == ProblemClass::expected &&
-                        std::any_of(result_.shown.begin(), result_.shown.end(), [&](const ShownValue& shown) {
-                          return shown.expression.starts_with(std::string{id_of(problem.figure)} + "(");
-                        });
+  const bool is_shown =
+      own == ProblemClass::expected && std::ranges::any_of(result_.shown, [&](const ShownValue& shown) {
+        return shown.expression.starts_with(std::string{id_of(problem.figure)} + "(");
+      });
   return rank_in_class(is_shown ? ProblemClass::shown : own, count);
 }
 

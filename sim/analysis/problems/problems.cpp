@@ -39,7 +39,7 @@ bool asks_about_latency(const Result& result) {
     for (const AnswerResult& answer : question.answers)
       for (const auto& [expression, value] : answer.figures) texts += expression;
   for (const char* metric : {"latency(", "end_to_end(", "first_delivery(", "time_to_processed("})
-    if (texts.find(metric) != std::string::npos) return true;
+    if (texts.contains(metric)) return true;
   return false;
 }
 
@@ -77,7 +77,7 @@ class ProblemList {
     const auto is_harm = [](const Problem& problem) {
       return !is_slight(problem) && problem.kind != SymptomKind::removed;
     };
-    if (std::any_of(problems_.begin(), problems_.end(), is_harm)) std::erase_if(problems_, is_slight);
+    if (std::ranges::any_of(problems_, is_harm)) std::erase_if(problems_, is_slight);
     mark_consequences(result_, problems_);
     add_further_gaps();
     stable_order(problems_, [](const Problem& a, const Problem& b) { return a.rank > b.rank; });
@@ -120,7 +120,7 @@ class ProblemList {
     if (counts_outputs && shares_counts(result_, figure.client)) return;
     Problem problem{kind.figure, *kind.why, figure.client, figure.amount, !is_wait(*kind.why), own};
     if (!is_notable(problem, own)) return;
-    problem.of_start_up = !own.empty() && std::all_of(own.begin(), own.end(), [&](std::size_t index) {
+    problem.of_start_up = !own.empty() && std::ranges::all_of(own, [&](std::size_t index) {
       return is_start_up_effect(result_, result_.findings[index]);
     });
     problem.statement = measured.statement();
@@ -146,7 +146,7 @@ class ProblemList {
   void add_peak_of_backlog(const std::string& group, std::int64_t waiting, std::vector<std::size_t>& own) {
     if (!own.empty() && !result_.findings[own.front()].causes.empty()) return;
     std::vector<std::size_t>& unclaimed = unclaimed_[group];
-    const auto peak = std::find_if(unclaimed.begin(), unclaimed.end(), [&](std::size_t index) {
+    const auto peak = std::ranges::find_if(unclaimed, [&](std::size_t index) {
       const Finding& finding = result_.findings[index];
       const bool is_peak = finding.type() == FindingType::max_backlog || finding.type() == FindingType::max_lag;
       return is_peak && finding.stamp.at >= kStart + result_.traffic / 10 * 9 && finding.part <= waiting + waiting / 10;

@@ -1,6 +1,7 @@
 // Makes the parts of a problem of records or of errors. Records with the same history share a part.
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -69,7 +70,7 @@ bool merge_parts(ProblemPart& known, const ProblemPart& added, const std::vector
   std::vector<Message> merged = known.sentences();
   if (!merge_sentences(merged, sentences)) return false;
   known.amount += added.amount;
-  known.findings.insert(known.findings.end(), added.findings.begin(), added.findings.end());
+  known.findings.append_range(added.findings);
   known.span = envelope({known.span, added.span});
   for (std::size_t i = 0; i < merged.size(); ++i) {
     known.causes[i].sentence = std::move(merged[i]);
@@ -109,7 +110,7 @@ void name_exceptions(const Result& result, Problem& problem) {
     if (const MessageArgument* fatal = symptom.find("fatal")) problem.statement.set(*fatal);
   }
   if (sends >= problem.total)
-    problem.statement.set({"exceptions", std::vector<std::string>{exceptions.begin(), exceptions.end()}});
+    problem.statement.set({"exceptions", std::vector<std::string>{std::from_range, exceptions}});
 }
 
 // The writers of further outputs or dead letters have their own problems, which give the causes.
@@ -155,13 +156,12 @@ void add_up_findings(const Result& result, Problem& problem) {
     const Finding& finding = result.findings[index];
     if (finding.stamp < first->stamp) first = &finding;
     problem.total += finding.amount;
-    if (const MessageArgument* client = finding.symptom.find("client"))
-      clients.insert(client->names.begin(), client->names.end());
-    partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
+    if (const MessageArgument* client = finding.symptom.find("client")) clients.insert_range(client->names);
+    partitions.insert_range(finding.partition_names);
   }
   problem.statement = first->symptom;
   problem.statement.set({"count", problem.total}).set({"until", kNever}).set({"part", ""});
-  problem.statement.set({"partitions", std::vector<std::string>{partitions.begin(), partitions.end()}});
+  problem.statement.set({"partitions", std::vector<std::string>{std::from_range, partitions}});
   if (clients.size() < 2) return;
   const bool is_group = find_figures(result.delivery, problem.client) != nullptr;
   problem.statement.set({"client", Message{is_group ? "name.group" : "name.producer", {{"name", problem.client}}}});

@@ -1,5 +1,6 @@
 // Selects the episodes of a wait that get an entry, and finds the waits that only follow from another one.
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "sim/analysis/problems/problems.hpp"
@@ -27,7 +28,7 @@ bool has_cause(const ProblemPart& episode, const Message& cause) {
 }
 
 bool has_faults_of(const Finding& whole, const Finding& part) {
-  return std::includes(whole.entries.begin(), whole.entries.end(), part.entries.begin(), part.entries.end());
+  return std::ranges::includes(whole.entries, part.entries);
 }
 
 // Whether most of the wait lies in the episode.
@@ -84,7 +85,7 @@ Message partitions_named(const Result& result, const std::set<std::string>& name
     of_topics += topics.contains(name.substr(0, name.rfind('-'))) ? 1 : 0;
   if (names.size() <= 2)
     return {with_noun ? "problem.these-partitions" : "problem.in-partition",
-            {{"partition", std::vector<std::string>{names.begin(), names.end()}}}};
+            {{"partition", std::vector<std::string>{std::from_range, names}}}};
   return {of_topics <= std::ssize(names) ? "problem.all-partitions" : "problem.some-partitions",
           {{"count", names.size()}, {"of", of_topics}}};
 }
@@ -120,7 +121,7 @@ void add_recurrences(const std::vector<ProblemCause>& recurring, ProblemPart& ep
     for (ProblemCause& known : episode.causes) {
       if (known.id != cause.id) continue;
       same = &known;
-      is_known = is_known || overlaps(known.span) || std::any_of(known.again.begin(), known.again.end(), overlaps);
+      is_known = is_known || overlaps(known.span) || std::ranges::any_of(known.again, overlaps);
     }
     if (same != nullptr && !is_known) same->again.push_back(cause.span);
   }
@@ -140,7 +141,7 @@ Message idle_members(const Result& result, const Problem& problem, const Problem
   const GroupFigures* group = find_figures(result.groups, problem.client);
   const auto is_busy = [](const ProblemCause& cause) { return has_property(cause.id, CauseProperty::consumer_busy); };
   if (group == nullptr || group->rebalances.empty() || problem.kind == SymptomKind::pause ||
-      std::none_of(episode.causes.begin(), episode.causes.end(), is_busy))
+      std::ranges::none_of(episode.causes, is_busy))
     return {};
   const RebalanceFigures& last = group->rebalances.back();
   if (last.span.end >= episode.span.end || last.members != std::ssize(group->assignment)) return {};
@@ -173,7 +174,7 @@ void describe_episode(const Result& result, const Problem& problem, ProblemPart&
     has_repeats = has_repeats || is_repeat;
     begins_together = begins_together && std::chrono::abs(finding.from - longest.from) < 1s;
     period = envelope({period, {finding.from, finding.to}});
-    partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
+    partitions.insert_range(finding.partition_names);
     if (8 * finding.amount >= longest.amount && !finding.causes.empty())
       add_cause(typed_causes(result, finding).front(), is_repeat, has_new_partition, episode);
   }

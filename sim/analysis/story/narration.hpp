@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/base/has_element.hpp"
 #include "sim/analysis/causes/fact_index.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/record/recorder/labels.hpp"

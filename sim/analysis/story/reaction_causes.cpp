@@ -105,8 +105,8 @@ Instant ReactionCauses::end_of_outage(const Impairment& outage) const {
       outage.kind == ImpairmentKind::sleeping && entry.runs == 1)
     return std::min(entry.ended, outage.end.at);
   if (!ends_process(outage.kind) || !outage.end.known()) return outage.end.at;
-  auto process = std::partition_point(processes.begin(), processes.end(),
-                                      [&](const ProcessFact& fact) { return fact.stamp < outage.end; });
+  auto process =
+      std::ranges::partition_point(processes, [&](const ProcessFact& fact) { return fact.stamp < outage.end; });
   while (process != processes.begin())
     if (--process; process->host == outage.host)
       return process->phase == ProcessFact::Phase::starting ? process->stamp.at : outage.end.at;

@@ -49,8 +49,7 @@ class ReactionList {
   Decision kind_of(DecisionId id) const { return id ? facts_.decisions[*id].decided.decision : Decision::none; }
 
   bool has_decision(const PartitionFact& fact, Decision wanted) const {
-    return std::any_of(fact.decisions.begin(), fact.decisions.end(),
-                       [&](std::size_t id) { return kind_of(id) == wanted; });
+    return std::ranges::any_of(fact.decisions, [&](std::size_t id) { return kind_of(id) == wanted; });
   }
 
   ReactionCause fault_of_leader(const PartitionFact& fact) const {
@@ -127,7 +126,7 @@ class ReactionList {
   bool add_isr_shrinks(const PartitionFact& fact) {
     const std::size_t known = found_.size();
     for (const BrokerId broker : fact.change.before.isr)
-      if (!has_element(fact.change.after.isr, broker))
+      if (!std::ranges::contains(fact.change.after.isr, broker))
         found_.push_back({ReactionKind::isr_shrink,
                           fact.stamp.at,
                           causes_.fault_of(index_.host_of(broker), fact.decisions),
@@ -191,9 +190,9 @@ class ReactionList {
   // A rebalance has one cause: that of the first member whose join or removal has one.
   ReactionCause cause_of_rebalance(const RebalanceFact& rebalance) {
     std::vector<std::size_t> triggers = rebalance.removed;
-    triggers.insert(triggers.end(), rebalance.later_triggers.begin(), rebalance.later_triggers.end());
+    triggers.append_range(rebalance.later_triggers);
     if (rebalance.trigger) triggers.push_back(*rebalance.trigger);
-    std::sort(triggers.begin(), triggers.end());
+    std::ranges::sort(triggers);
     ReactionCause cause;
     for (const std::size_t id : triggers)
       if (const std::optional<HostIndex> member = facts_.decisions[id].subject) {
@@ -319,7 +318,7 @@ class ReactionList {
       if (known == merged.rend() || known->at != reaction.at)
         merged.push_back(std::move(reaction));
       else
-        known->partitions.insert(known->partitions.end(), reaction.partitions.begin(), reaction.partitions.end());
+        known->partitions.append_range(reaction.partitions);
     }
     return merged;
   }

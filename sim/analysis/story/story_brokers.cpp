@@ -1,4 +1,6 @@
 // Lines about brokers and the controller: log directories, starts, registrations, and records that leave a log.
+#include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "core/base/stable_order.hpp"
@@ -24,7 +26,7 @@ void narrate_halt(Narration& story, std::size_t id) {
       story.add(halt.begin, StoryKind::bad, {halt.host}, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
                 unregistered ? registration_failure(index, halt) : storage_failure(index, *halt.cause));
   line.events.front().faults = {id};
-  const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
+  const bool restarted = halt.begin > index.facts.traffic_end && std::ranges::contains(index.facts.repaired, halt.host);
   line.cause = restarted ? index.facts.traffic_end.event : story.event_of(halt.cause);
 }
 
@@ -60,7 +62,7 @@ void narrate_partition_work(Narration& story) {
     lines.back().second.push_back(work.broker);
   }
   for (auto& [work, brokers] : lines) {
-    std::sort(brokers.begin(), brokers.end());
+    std::ranges::sort(brokers);
     story.add(work.stamp, StoryKind::election, brokers,
               {work.loading ? "story.loading-logs" : "story.applying-metadata",
                {{"broker", story.index.names(brokers)}, {"count", work.partitions}, {"span", work.time}}});
@@ -69,10 +71,10 @@ void narrate_partition_work(Narration& story) {
 
 // Whether the line at the end of a `restart` entry already shows this start.
 bool ends_a_restart(const FactIndex& index, const StartFact& start) {
-  return std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
+  return std::ranges::any_of(index.facts.actions, [&](const ActionFact& action) {
     return action.ended && action.stamp.at == start.stamp.at &&
            index.view.scenario().timeline[action.entry].is<verbs::Restart>() &&
-           has_element(index.view.timeline().entries[action.entry].hosts, start.host) &&
+           std::ranges::contains(index.view.timeline().entries[action.entry].hosts, start.host) &&
            shows_end_of_restart(index, action);
   });
 }
@@ -82,11 +84,11 @@ bool ends_client_outage(const FactIndex& index, const StartFact& start) {
   Instant previous = kEarliest;
   for (const StartFact& earlier : index.facts.starts)
     if (earlier.host == start.host && earlier.stamp < start.stamp) previous = earlier.stamp.at;
-  return std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
+  return std::ranges::any_of(index.facts.actions, [&](const ActionFact& action) {
     const Instant at = action.stamp.at;
     if (!action.ended || at <= previous || at > start.stamp.at) return false;
     return index.view.scenario().timeline[action.entry].verb().stops_process &&
-           has_element(index.view.timeline().entries[action.entry].hosts, start.host);
+           std::ranges::contains(index.view.timeline().entries[action.entry].hosts, start.host);
   });
 }
 
@@ -157,10 +159,10 @@ void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses
                    present_if(truncated && losses.size() == 1, {"offset", first.from.value()})}};
   std::vector<StoryClause> reasons;
   const auto to_high_watermark = [](const LogLoss& loss) { return loss.to_high_watermark; };
-  if (std::all_of(losses.begin(), losses.end(), to_high_watermark)) {
+  if (std::ranges::all_of(losses, to_high_watermark)) {
     reasons = story_clauses({"story.to-high-watermark"});
-  } else if (truncated && !leaders.empty() && std::none_of(losses.begin(), losses.end(), to_high_watermark)) {
-    const MessageArgument names{"leaders", index.names(std::vector<HostIndex>{leaders.begin(), leaders.end()})};
+  } else if (truncated && !leaders.empty() && std::ranges::none_of(losses, to_high_watermark)) {
+    const MessageArgument names{"leaders", index.names(std::vector<HostIndex>{std::from_range, leaders})};
     reasons = story_clauses({"story.leader-lacks", {names, {"records", records}}}, ClauseType::detail);
     message.set(names);
   }
@@ -192,7 +194,7 @@ bool shows_end_of_restart(const FactIndex& index, const ActionFact& end) {
   }
   for (const StartFact& start : index.facts.starts)  // the line of such a start gives the time of the log recovery
     if (start.stamp.at == end.stamp.at && start.log_recovery >= 1s && hosts == std::vector{start.host}) return false;
-  return std::none_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& other) {
+  return std::ranges::none_of(index.facts.actions, [&](const ActionFact& other) {
     return other.ended && other.stamp.at == end.stamp.at && other.entry < end.entry &&
            entries[other.entry].is<verbs::Restart>() && index.view.timeline().entries[other.entry].hosts == hosts;
   });

@@ -1,5 +1,7 @@
 // Lines about connections, producers, transactions and compaction.
+#include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "sim/analysis/story/narration.hpp"
@@ -30,7 +32,7 @@ void narrate_disconnects(Narration& story) {
     const DisconnectFact& first = burst.front();
     std::set<HostIndex> clients;
     for (const DisconnectFact& disconnect : burst) clients.insert(disconnect.client);
-    const std::vector<HostIndex> hosts{clients.begin(), clients.end()};
+    const std::vector<HostIndex> hosts{std::from_range, clients};
     const bool timed_out = first.request_timeout > Duration{};
     const Message message{timed_out ? "story.request-timeout" : "story.disconnect",
                           {{"clients", index.names(hosts)},
@@ -59,8 +61,8 @@ TimedOutRequests timed_out_requests(const FactIndex& index) {
 bool times_out_after(const TimedOutRequests& requests, const LeaderSwitchFact& learned, HostIndex broker) {
   const auto found = requests.find({learned.client, broker});
   if (found == requests.end()) return false;
-  const auto next = std::partition_point(found->second.begin(), found->second.end(),
-                                         [&](const auto& period) { return period.second <= learned.stamp.at; });
+  const auto next = std::ranges::partition_point(found->second,
+                                                 [&](const auto& period) { return period.second <= learned.stamp.at; });
   return next != found->second.end() && next->first < learned.stamp.at;
 }
 
@@ -104,11 +106,11 @@ void narrate_switches(Narration& story) {
       if (!is_notable_switch(index, timeouts, *next)) continue;
       if (clients.empty()) first = next->stamp;
       last = next->stamp;
-      if (!has_element(clients, next->client)) clients.push_back(next->client);
-      if (!has_element(brokers, next->broker)) brokers.push_back(next->broker);
+      if (!std::ranges::contains(clients, next->client)) clients.push_back(next->client);
+      if (!std::ranges::contains(brokers, next->broker)) brokers.push_back(next->broker);
       partitions.push_back(next->partition);
     }
-    std::sort(clients.begin(), clients.end());
+    std::ranges::sort(clients);
     if (!clients.empty())
       story.add(first, StoryKind::good, clients,
                 {brokers.size() == 1 ? "story.switch" : "story.switches",
@@ -127,7 +129,7 @@ void narrate_rate_steps(Narration& story, HostIndex producer) {
   Instant end = std::min({index.view.now(), index.facts.traffic_end.at, spec.stop ? kStart + *spec.stop : kNever});
   for (const ActionFact& action : index.facts.actions)
     if (index.view.scenario().timeline[action.entry].is<verbs::Rate>() &&
-        has_element(index.view.timeline().entries[action.entry].hosts, producer))
+        std::ranges::contains(index.view.timeline().entries[action.entry].hosts, producer))
       end = std::min(end, action.stamp.at);
   Instant at = kStart + spec.start.low;
   for (std::size_t i = 1; i < spec.rate.steps.size(); ++i) {

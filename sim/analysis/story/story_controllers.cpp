@@ -1,5 +1,6 @@
 // Lines about the control plane: changes of the active controller, lost majorities, and the events of ZooKeeper mode.
 
+#include <algorithm>
 #include <map>
 
 #include "core/zookeeper/channels.hpp"
@@ -117,7 +118,7 @@ bool only_server_resumed(const FactIndex& index, Instant at) {
   const auto ends_pause = [&](const Impairment& fault) {
     return fault.kind == ImpairmentKind::frozen && fault.host == servers.front() && fault.end.at == at;
   };
-  return servers.size() == 1 && std::any_of(index.facts.impairments.begin(), index.facts.impairments.end(), ends_pause);
+  return servers.size() == 1 && std::ranges::any_of(index.facts.impairments, ends_pause);
 }
 
 void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
@@ -150,7 +151,7 @@ Message shutdown_delay(const FactIndex& index, std::size_t entry, const ControlO
   const Scenario& scenario = index.view.scenario();
   const EntryState& state = index.view.timeline().entries[entry];
   const bool stops_broker = scenario.timeline[entry].is<verbs::Shutdown, verbs::Restart>() &&
-                            std::any_of(state.hosts.begin(), state.hosts.end(), [&](HostIndex host) {
+                            std::ranges::any_of(state.hosts, [&](HostIndex host) {
                               return index.host_fact(host).kind == HostFact::Kind::broker;
                             });
   if (!stops_broker || !scenario.cluster.config.controlled_shutdown_enable || outage.end.at < state.applied_at + 1s)
@@ -162,18 +163,17 @@ Message shutdown_delay(const FactIndex& index, std::size_t entry, const ControlO
 Message controller_in_fault(const FactIndex& index, std::size_t entry) {
   const ControlFacts& control = index.control();
   const EntryState& state = index.view.timeline().entries[entry];
-  const auto next = std::partition_point(
-      control.controllers.begin(), control.controllers.end(),
-      [&](const ControllerFact& fact) { return fact.stamp.event == 0 || fact.stamp.at < state.applied_at; });
+  const auto next = std::ranges::partition_point(control.controllers, [&](const ControllerFact& fact) {
+    return fact.stamp.event == 0 || fact.stamp.at < state.applied_at;
+  });
   if (const ControlOutage* outage = index.control_outage_before(state.applied_at))
     return shutdown_delay(index, entry, *outage);
   if (next == control.controllers.begin()) return {};
   const HostIndex active = std::prev(next)->host;
   const std::vector<Target> peers = verbs::from_targets(index.view.scenario().timeline[entry]);
-  const bool is_peer = std::any_of(peers.begin(), peers.end(), [](const Target& peer) {
-    return peer.kind == TargetKind::controller && peer.number == 0;
-  });
-  if (!is_peer && !has_element(state.hosts, active)) return {};
+  const bool is_peer = std::ranges::any_of(
+      peers, [](const Target& peer) { return peer.kind == TargetKind::controller && peer.number == 0; });
+  if (!is_peer && !std::ranges::contains(state.hosts, active)) return {};
   const bool only_host = state.hosts.size() == 1 && peers.empty();
   return {index.mode_id(only_host ? "story.controller.is-active" : "story.controller.host-is-active"),
           {{"host", index.name(active)}}};
@@ -288,8 +288,8 @@ Message session_restart(const FactIndex& index, const FencingFact& fencing) {
     return queued_heartbeat(index, fencing, Duration{decided.limit});
   }
   const Instant at = fencing.stamp.at;
-  const auto next = std::partition_point(control.controllers.begin(), control.controllers.end(),
-                                         [&](const ControllerFact& fact) { return fact.stamp.at < at; });
+  const auto next =
+      std::ranges::partition_point(control.controllers, [&](const ControllerFact& fact) { return fact.stamp.at < at; });
   if (next == control.controllers.begin()) return {};
   Instant since = control.zookeeper ? kStart : std::prev(next)->stamp.at;
   if (control.zookeeper)
@@ -308,7 +308,7 @@ bool runs_unregistered(const FactIndex& index, HostIndex broker, Stamp at) {
   for (const StartFact& fact : index.facts.starts)
     if (fact.host == broker && fact.stamp < at) start = fact.stamp;
   return start.known() && !index.outage_of(broker, at.at, at.at) &&
-         std::none_of(index.facts.fencings.begin(), index.facts.fencings.end(), [&](const FencingFact& fencing) {
+         std::ranges::none_of(index.facts.fencings, [&](const FencingFact& fencing) {
            return fencing.broker == broker && !fencing.fenced && start < fencing.stamp && fencing.stamp <= at;
          });
 }

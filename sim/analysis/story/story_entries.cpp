@@ -1,4 +1,5 @@
 // The message of a timeline entry: what it does, and how it ends.
+#include <algorithm>
 #include <utility>
 
 #include "sim/analysis/story/narration.hpp"
@@ -325,9 +326,9 @@ class EntryMessages {
     for (const ActionFact& action : index_.facts.actions) {
       if (action.entry == number_) break;
       const Entry& earlier = scenario_.timeline[action.entry];
-      const bool sets =
-          earlier.is<verbs::CreateTopic, verbs::DeleteTopic>() ||
-          (earlier.is<verbs::AlterConfig>() && has_element(earlier.get<verbs::AlterConfig>().settings, setting));
+      const bool sets = earlier.is<verbs::CreateTopic, verbs::DeleteTopic>() ||
+                        (earlier.is<verbs::AlterConfig>() &&
+                         std::ranges::contains(earlier.get<verbs::AlterConfig>().settings, setting));
       if (!sets) continue;
       const TopicSpec& topic = earlier.get<verbs::TopicRequest>().topic;
       if (topic.name == topic_name && index_.view.timeline().entries[action.entry].got == "ok")
@@ -355,7 +356,7 @@ EntryState first_state(const FactIndex& index, std::size_t entry) {
       miss.at == state.applied_at && miss.hosts.size() < state.hosts.size() &&
       miss.obstacle != EntryObstacle::no_partition &&
       (written.verb().stops_process || written.is<verbs::Start, verbs::Freeze, verbs::Thaw, verbs::Leave>()))
-    std::erase_if(state.hosts, [&miss](HostIndex host) { return has_element(miss.hosts, host); });
+    std::erase_if(state.hosts, [&miss](HostIndex host) { return std::ranges::contains(miss.hosts, host); });
   return state;
 }
 

@@ -103,7 +103,7 @@ class GroupNarrator {
     };
     return outage.host == removal.subject &&
            (outage.kind == ImpairmentKind::crashed || outage.kind == ImpairmentKind::power_lost) &&
-           std::any_of(index_.facts.decisions.begin(), index_.facts.decisions.end(), joins_anew);
+           std::ranges::any_of(index_.facts.decisions, joins_anew);
   }
 
   std::vector<StoryClause> reasons_of(std::size_t decision) const {
@@ -163,7 +163,7 @@ class GroupNarrator {
   }
 
   bool is_awaited(const RebalanceFact& rebalance) const {
-    return std::any_of(index_.facts.actions.begin(), index_.facts.actions.end(), [&](const ActionFact& action) {
+    return std::ranges::any_of(index_.facts.actions, [&](const ActionFact& action) {
       const Entry& entry = index_.view.scenario().timeline[action.entry];
       return action.stamp == rebalance.begin && entry.is<verbs::Wait>() && !entry.id.empty();
     });
@@ -186,8 +186,7 @@ class GroupNarrator {
     const auto is_between = [&](const LeaderTerm& term) {
       return term.stamp > facts_.rebalances[number].end && (next == nullptr || term.stamp < next->begin);
     };
-    if (facts_.rebalances[number].consumer_protocol || std::none_of(terms.begin(), terms.end(), is_between))
-      return false;
+    if (facts_.rebalances[number].consumer_protocol || std::ranges::none_of(terms, is_between)) return false;
     if (next != nullptr) return !next->was_empty && !next->consumer_protocol;
     const GroupId id = index_.view.group(name_);
     const core::GroupCoordinator* coordinator = index_.view.coordinator(id);
@@ -202,8 +201,8 @@ class GroupNarrator {
     const bool repeats_trigger = !is_long(rebalance) || !rebalance.later_triggers.empty();
     std::vector<std::size_t> decisions = repeats_trigger ? triggers_of(rebalance) : std::vector<std::size_t>{};
     const auto later = std::ssize(decisions);
-    decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end());
-    decisions.insert(decisions.end(), rebalance.later_triggers.begin(), rebalance.later_triggers.end());
+    decisions.append_range(rebalance.removed);
+    decisions.append_range(rebalance.later_triggers);
     std::sort(decisions.begin() + later, decisions.end());
     if (rebalance.members == 0)
       return explain(add(rebalance.end, StoryKind::group, {},
@@ -263,8 +262,8 @@ class GroupNarrator {
     const std::optional<HostIndex> member = index_.facts.decisions[decision].subject;
     const ConsumerDriver* driver = member ? index_.view.consumer_driver(*member) : nullptr;
     return driver != nullptr && driver->member.commits_own_records() &&
-           std::none_of(facts_.positions.begin(), facts_.positions.end(),
-                        [&](const PositionFact& position) { return position.decision == decision; });
+           std::ranges::none_of(facts_.positions,
+                                [&](const PositionFact& position) { return position.decision == decision; });
   }
 
   void narrate_coordinator_decisions() {
@@ -410,7 +409,7 @@ class GroupNarrator {
                split.begin <= position.stamp.at && position.stamp.at <= split.end;
       };
       if (!split.caught_up || split.assigned - split.begin < kLongPause || !has_processed(split.partition, split.end) ||
-          std::any_of(facts_.positions.begin(), facts_.positions.end(), skips))
+          std::ranges::any_of(facts_.positions, skips))
         continue;
       PauseSplit& known = longest.try_emplace(split.generation, split).first->second;
       if (split.end - split.begin > known.end - known.begin) known = split;
@@ -429,8 +428,8 @@ class GroupNarrator {
   bool has_processed(TopicPartition tp, Instant at) const {
     for (const ReadProgress& progress : index_.facts.waits.progress) {
       if (progress.group != number_ || progress.partition != tp) continue;
-      const auto next = std::partition_point(progress.points.begin(), progress.points.end(),
-                                             [&](const ProgressPoint& point) { return point.at <= at; });
+      const auto next =
+          std::ranges::partition_point(progress.points, [&](const ProgressPoint& point) { return point.at <= at; });
       if (next == progress.points.begin() || next == progress.points.end()) break;
       return next->position >= std::prev(next)->log_end;
     }

@@ -8,8 +8,8 @@ namespace kafkasim::sim {
 namespace {
 
 bool consumes_partition(const GroupSpec& group, const std::string& topic, std::int32_t partition) {
-  return has_element(group.topics, topic) ||
-         std::any_of(group.assign.begin(), group.assign.end(), [&](const AssignedPartition& assigned) {
+  return std::ranges::contains(group.topics, topic) ||
+         std::ranges::any_of(group.assign, [&](const AssignedPartition& assigned) {
            return assigned.topic == topic && (assigned.partition < 0 || assigned.partition == partition);
          });
 }

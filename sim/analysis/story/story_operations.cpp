@@ -1,4 +1,5 @@
 // Lines about brokers that are added or removed, and about topics that are deleted or created automatically.
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -12,27 +13,27 @@ namespace kafkasim::sim {
 namespace {
 
 std::int64_t replicas_at_the_end(const MetadataImage& image, BrokerId broker) {
-  return std::count_if(image.partitions.begin(), image.partitions.end(),
-                       [broker](const auto& entry) { return has_element(entry.second.replicas, broker); });
+  return std::ranges::count_if(
+      image.partitions, [broker](const auto& entry) { return std::ranges::contains(entry.second.replicas, broker); });
 }
 
 void narrate_added_broker(Narration& story, BrokerId broker) {
   const FactIndex& index = story.index;
   const HostIndex host = index.host_of(broker);
-  const auto unfenced = std::find_if(index.facts.fencings.begin(), index.facts.fencings.end(),
-                                     [host](const FencingFact& fact) { return fact.broker == host && !fact.fenced; });
+  const auto unfenced = std::ranges::find_if(
+      index.facts.fencings, [host](const FencingFact& fact) { return fact.broker == host && !fact.fenced; });
   if (unfenced == index.facts.fencings.end()) return;
   for (const auto& [tp, facts] : index.facts.partitions)
     if (const PartitionRegistration* partition = index.registration(tp, unfenced->stamp.at);
-        partition != nullptr && has_element(partition->replicas, broker))
+        partition != nullptr && std::ranges::contains(partition->replicas, broker))
       return;
   const MetadataImage& image = index.view.metadata();
   const std::int64_t replicas = replicas_at_the_end(image, broker);
   const MessageArgument name{"broker", index.name(host)};
   story.add(unfenced->stamp, StoryKind::action, {host}, {"story.new-broker-empty", {name}},
             {"story.no-automatic-move"});
-  const bool only_follows = std::none_of(image.partitions.begin(), image.partitions.end(), [broker](const auto& entry) {
-    return entry.second.leader == broker || has_element(entry.second.adding, broker);
+  const bool only_follows = std::ranges::none_of(image.partitions, [broker](const auto& entry) {
+    return entry.second.leader == broker || std::ranges::contains(entry.second.adding, broker);
   });
   if (replicas > 0 && only_follows && image.active(broker))
     story.add({index.facts.end.at, 0}, StoryKind::action, {host},
@@ -49,7 +50,7 @@ void narrate_unregistration(Narration& story, const DecisionFact& fact) {
   std::vector<std::string> topics;
   for (const TopicPartition tp : known) {
     const PartitionRegistration* partition = index.registration(tp, fact.stamp.at);
-    if (partition == nullptr || !has_element(partition->replicas, fact.decided.broker)) continue;
+    if (partition == nullptr || !std::ranges::contains(partition->replicas, fact.decided.broker)) continue;
     if (partitions.empty() || partitions.back().topic != tp.topic) topics.push_back(index.view.names().topic(tp.topic));
     partitions.push_back(tp);
   }
@@ -100,8 +101,9 @@ void narrate_throttled_replicas(Narration& story) {
     const Decided& decided = index.facts.decisions[id].decided;
     if (decided.decision != Decision::leader_throttled && decided.decision != Decision::follower_throttled) continue;
     const PartitionRegistration* partition = index.registration(decided.partition, index.facts.decisions[id].stamp.at);
-    if (partition == nullptr || !has_element(partition->replicas, decided.broker) ||
-        has_element(partition->adding, decided.broker) || has_element(partition->isr, decided.broker))
+    if (partition == nullptr || !std::ranges::contains(partition->replicas, decided.broker) ||
+        std::ranges::contains(partition->adding, decided.broker) ||
+        std::ranges::contains(partition->isr, decided.broker))
       continue;
     auto& [first, partitions] = throttled[decided.broker];
     if (partitions.empty()) first = id;
@@ -147,12 +149,11 @@ std::set<BrokerId> throttled_brokers(const FactIndex& index, const verbs::Reassi
     const auto is_this = [&index, id = tp](const AssignedPartition& named) {
       return index.view.topic(named.topic) == id.topic && (named.partition < 0 || named.partition == id.partition);
     };
-    const bool proposed =
-        !move.replicas.empty() && std::any_of(move.partitions.begin(), move.partitions.end(), is_this);
+    const bool proposed = !move.replicas.empty() && std::ranges::any_of(move.partitions, is_this);
     if (proposed)
       for (const int id : move.replicas) brokers.insert(BrokerId{id});
     if (proposed || !partition->adding.empty() || !partition->removing.empty())
-      brokers.insert(partition->replicas.begin(), partition->replicas.end());
+      brokers.insert_range(partition->replicas);
   }
   return brokers;
 }

@@ -1,9 +1,11 @@
 // Lines about the controller's decisions: fencing, leaders, ISRs, coordinators and reassignments.
+#include <algorithm>
 #include <map>
 #include <utility>
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/narration.hpp"
+#include "sim/common/util/strings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -35,29 +37,29 @@ struct LineDraft {
 
 // Formats broker ids as "1,2,3".
 std::string id_list(const std::vector<BrokerId>& brokers) {
-  std::string text;
-  for (const BrokerId broker : brokers) text += (text.empty() ? "" : ",") + std::to_string(broker.value());
-  return text;
+  std::vector<std::string> ids;
+  for (const BrokerId broker : brokers) ids.push_back(std::to_string(broker.value()));
+  return joined(ids, ",");
 }
 
 std::string isr_list(const PartitionRegistration& registration) {
   std::vector<BrokerId> isr = registration.isr;
-  std::sort(isr.begin(), isr.end());
+  std::ranges::sort(isr);
   return isr.empty() ? say("story.empty-isr") : id_list(isr);
 }
 
 // Such as "brokers 1 and 2".
 MessageArgument isr_members(const PartitionRegistration& registration) {
   std::vector<BrokerId> isr = registration.isr;
-  std::sort(isr.begin(), isr.end());
+  std::ranges::sort(isr);
   std::vector<std::string> ids;
   for (const BrokerId broker : isr) ids.push_back(std::to_string(broker.value()));
   return {"members", ids.empty() ? say("story.no-broker") : say("story.brokers", {{"ids", ids}})};
 }
 
 bool isr_shrinks(const PartitionChanged& change) {
-  return std::any_of(change.before.isr.begin(), change.before.isr.end(),
-                     [&](BrokerId broker) { return !has_element(change.after.isr, broker); });
+  return std::ranges::any_of(change.before.isr,
+                             [&](BrokerId broker) { return !std::ranges::contains(change.after.isr, broker); });
 }
 
 // At least `least` clauses of the type with the same `brokers` become one that names their partitions without the ISRs.
@@ -75,9 +77,9 @@ void summarize_clauses(std::vector<StoryClause>& events, ClauseType type, std::s
       if (!is_similar(event)) continue;
       for (const std::string& partition : event.message.find("partitions")->names) partitions.push_back(partition);
       for (const HostIndex host : event.hosts)
-        if (!has_element(sum.hosts, host)) sum.hosts.push_back(host);
+        if (!std::ranges::contains(sum.hosts, host)) sum.hosts.push_back(host);
     }
-    std::sort(partitions.begin(), partitions.end());
+    std::ranges::sort(partitions);
     sum.message.set({"partitions", partitions});
     if (brokers != nullptr) sum.message.set(*brokers);
     events.erase(std::remove_if(first + 1, events.end(), is_similar), events.end());
@@ -121,7 +123,7 @@ class ControllerBatch {
       sum.min_isr = change.partition->min_isr;
       sum.change.after = change.partition->change.after;
       sum.change.unclean = sum.change.unclean || change.partition->change.unclean;
-      sum.decisions.insert(sum.decisions.end(), change.partition->decisions.begin(), change.partition->decisions.end());
+      sum.decisions.append_range(change.partition->decisions);
     }
   }
 
@@ -136,8 +138,8 @@ class ControllerBatch {
     for (const auto& [tp, fact] : partitions_) {
       const LineDraft draft = story_.is_internal(tp.topic) ? internal_partition(fact) : client_partition(fact);
       if (draft.events.empty()) continue;
-      const auto matching = std::find_if(by_reason.begin(), by_reason.end(),
-                                         [&](const LineDraft& known) { return known.reasons == draft.reasons; });
+      const auto matching =
+          std::ranges::find_if(by_reason, [&](const LineDraft& known) { return known.reasons == draft.reasons; });
       if (story_.is_internal(tp.topic))
         coordinators.append(draft);
       else if (matching == by_reason.end())
@@ -212,7 +214,7 @@ class ControllerBatch {
   void add_reason(LineDraft& draft, std::size_t decision) const {
     const Decision kind = index_.facts.decisions[decision].decided.decision;
     if (kind == Decision::broker_unfenced || kind == Decision::isr_altered ||
-        kind == Decision::reassignment_completed || has_element(fencing_decisions_, decision))
+        kind == Decision::reassignment_completed || std::ranges::contains(fencing_decisions_, decision))
       return;
     if (kind == Decision::broker_registered && index_.control().zookeeper) return;
     std::vector<StoryClause> reasons = story_.decision_clauses(decision);
@@ -252,8 +254,9 @@ class ControllerBatch {
     const bool shrinks = isr_shrinks(change);
     std::vector<HostIndex> brokers;
     for (const BrokerId broker : (shrinks ? change.before : change.after).isr)
-      if (!has_element((shrinks ? change.after : change.before).isr, broker)) brokers.push_back(index_.host_of(broker));
-    std::sort(brokers.begin(), brokers.end());
+      if (!std::ranges::contains((shrinks ? change.after : change.before).isr, broker))
+        brokers.push_back(index_.host_of(broker));
+    std::ranges::sort(brokers);
     const Message message{id,
                           {{"brokers", index_.names(brokers)},
                            {"partitions", index_.name(change.partition)},
@@ -294,12 +297,12 @@ class ControllerBatch {
       return;
     }
     const MessageArgument broker{"broker", index_.name(index_.host_of(leader))};
-    const bool had_leader = change.before.leader.known(), in_sync = has_element(change.before.isr, leader);
+    const bool had_leader = change.before.leader.known(), in_sync = std::ranges::contains(change.before.isr, leader);
     const bool unclean = change.unclean && replicated && !in_sync;
-    const bool last_leader = has_element(change.before.last_known_elr, leader);
+    const bool last_leader = std::ranges::contains(change.before.last_known_elr, leader);
     if (unclean)
       draft.explain({last_leader ? "story.last-known-leader" : "story.unclean-election", {broker}}, ClauseType::leader);
-    else if (had_leader && !in_sync && has_element(change.before.elr, leader))
+    else if (had_leader && !in_sync && std::ranges::contains(change.before.elr, leader))
       draft.explain({"story.eligible-leader", {broker}}, ClauseType::leader);
     draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}, isr_members(change.after)}},
               ClauseType::leader, {index_.host_of(leader)});
@@ -311,7 +314,7 @@ class ControllerBatch {
   }
 
   bool is_rebalancing(const GroupFacts& group) const {
-    return std::any_of(group.rebalances.begin(), group.rebalances.end(), [&](const RebalanceFact& rebalance) {
+    return std::ranges::any_of(group.rebalances, [&](const RebalanceFact& rebalance) {
       return rebalance.begin.at < first_.at && first_.at <= rebalance.end.at;
     });
   }
@@ -357,7 +360,7 @@ class ControllerBatch {
 // In ZooKeeper mode, a broker can register while the controller moves the partitions of a broker that has stopped.
 bool is_unrelated_registration(const Facts& facts, const MetadataChange& first, const MetadataChange& next) {
   if (first.fencing == nullptr || first.fencing->fenced || next.partition == nullptr) return false;
-  return std::any_of(next.partition->decisions.begin(), next.partition->decisions.end(), [&](std::size_t id) {
+  return std::ranges::any_of(next.partition->decisions, [&](std::size_t id) {
     const Decided& decided = facts.decisions[id].decided;
     return decided.decision == Decision::broker_shutting_down || decided.decision == Decision::broker_session_expired;
   });
@@ -410,7 +413,7 @@ void narrate_partitions(Narration& story) {
     // The next step of a rolling restart follows an expansion at once, and would hide it.
     if (only_expands_isrs({first}) && !only_expands_isrs({next})) return false;
     if (story.index.control().zookeeper && is_unrelated_registration(facts, first, next)) return false;
-    return std::none_of(facts.actions.begin(), facts.actions.end(), [&](const ActionFact& action) {
+    return std::ranges::none_of(facts.actions, [&](const ActionFact& action) {
       return first.stamp <= action.stamp && action.stamp < next.stamp;
     });
   };

@@ -1,4 +1,5 @@
 // Folds series of lines. The first line keeps its own names and numbers, and counts the later ones.
+#include <algorithm>
 #include <map>
 
 #include "sim/analysis/story/narration.hpp"
@@ -27,9 +28,9 @@ std::string series_key(const StoryLine& line, bool named, std::vector<Message>& 
     for (const MessageArgument& argument : clause.arguments())
       if (argument.name == "group" || argument.name == "does" || argument.name == "result")
         for (const std::string& name : argument.names) part += name;
-    if (!has_element(parts, part)) parts.push_back(std::move(part));
+    if (!std::ranges::contains(parts, part)) parts.push_back(std::move(part));
   }
-  std::sort(parts.begin(), parts.end());
+  std::ranges::sort(parts);
   std::string key = line.minor ? "minor" : "";
   for (const std::string& part : parts) key += " " + part;
   return key;
@@ -50,7 +51,7 @@ void fold_series(const std::vector<StoryLine*>& series) {
     if (const MessageArgument* count = line.events.front().message.find("records")) records += count->number;
     if (times.empty() || times.back() != instant_text(line.at)) times.push_back(instant_text(line.at));
     for (const std::size_t finding : line.findings)
-      if (!has_element(first.findings, finding)) first.findings.push_back(finding);
+      if (!std::ranges::contains(first.findings, finding)) first.findings.push_back(finding);
   }
   const bool rebalances = first.type() == ClauseType::rebalance_end;
   const Message when{std::ssize(times) <= kListedTimes ? "story.repeats.at" : "story.repeats.between",

@@ -40,7 +40,7 @@ void narrate_share_membership(Narration& story, const GroupSpec& group, const Sh
     std::vector<std::string> members;
     for (const StampedChange& stamped : burst) {
       std::string name = "consumer " + stamped.change->member;
-      if (std::find(members.begin(), members.end(), name) == members.end()) members.push_back(std::move(name));
+      if (!std::ranges::contains(members, name)) members.push_back(std::move(name));
     }
     const Reason reason = burst.front().change->reason;
     const bool expired = reason == Reason::session_expired;
@@ -87,9 +87,8 @@ void narrate_share_start(Narration& story, const ShareGroupHistory& history) {
   for (const auto& [tp, partition] : history.partitions)
     if (partition.started.at < first.at + 1s) partitions.push_back(tp);
   if (partitions.empty() || history.changes.empty()) return;
-  const auto joined = std::find_if(history.changes.begin(), history.changes.end(), [](const auto& dated) {
-    return dated.note.reason == ShareGroupChanged::Reason::joined;
-  });
+  const auto joined = std::ranges::find_if(
+      history.changes, [](const auto& dated) { return dated.note.reason == ShareGroupChanged::Reason::joined; });
   StoryLine& line =
       story.add(first, StoryKind::group, {},
                 {"story.share.started", {{"group", history.name}, {"partitions", story.index.names(partitions)}}});

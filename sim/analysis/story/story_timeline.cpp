@@ -1,4 +1,5 @@
 // Lines of the timeline: entries with their results, entries that never happened, and the end of the traffic.
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -24,7 +25,7 @@ std::vector<std::string> written_targets(const std::vector<Target>& targets) {
 
 // The role by which the entry chose its hosts, else the partitions that the affected brokers led.
 Message roles_of(const Narration& story, const Entry& entry, const EntryState& state) {
-  const bool by_name = std::all_of(entry.targets.begin(), entry.targets.end(), [](const Target& target) {
+  const bool by_name = std::ranges::all_of(entry.targets, [](const Target& target) {
     return target.kind == TargetKind::broker || target.kind == TargetKind::client ||
            target.kind == TargetKind::clients || target.kind == TargetKind::all_brokers ||
            target.kind == TargetKind::controller || target.kind == TargetKind::all_controllers ||
@@ -38,7 +39,7 @@ Message roles_of(const Narration& story, const Entry& entry, const EntryState& s
   for (const auto& [tp, facts] : index.facts.partitions) {
     const PartitionRegistration* registration = story.is_internal(tp.topic) ? nullptr : index.registration(tp, before);
     if (registration != nullptr && registration->leader.known() &&
-        has_element(state.hosts, index.host_of(registration->leader)))
+        std::ranges::contains(state.hosts, index.host_of(registration->leader)))
       partitions_by_leader[index.host_of(registration->leader)].push_back(tp);
   }
   std::vector<Message> roles;
@@ -124,8 +125,7 @@ bool is_continued(const View& view, std::size_t number) {
     if (entries[i].verb() != entries[number].verb() || other.applied_at > ended.ended || other.ended <= ended.ended)
       continue;
     if (written_targets(verbs::from_targets(entries[i])) == written_targets(verbs::from_targets(entries[number])) &&
-        std::all_of(ended.hosts.begin(), ended.hosts.end(),
-                    [&](HostIndex host) { return has_element(other.hosts, host); }))
+        std::ranges::all_of(ended.hosts, [&](HostIndex host) { return std::ranges::contains(other.hosts, host); }))
       return true;
   }
   return false;
@@ -133,7 +133,7 @@ bool is_continued(const View& view, std::size_t number) {
 
 bool is_thawed(const FactIndex& index, const ActionFact& end) {
   return index.view.scenario().timeline[end.entry].is<verbs::Freeze>() &&
-         std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
+         std::ranges::any_of(index.facts.actions, [&](const ActionFact& action) {
            return action.stamp.at == end.stamp.at && index.view.scenario().timeline[action.entry].is<verbs::Thaw>();
          });
 }
@@ -141,8 +141,8 @@ bool is_thawed(const FactIndex& index, const ActionFact& end) {
 // Whether the process of each target has ended or resumed before the entry's end.
 bool has_lost_its_targets(const Verb& verb, const EntryState& state) {
   return verb.is<verbs::Freeze>() && state.interruptions.size() == state.hosts.size() &&
-         std::all_of(state.interruptions.begin(), state.interruptions.end(),
-                     [&](const auto& interruption) { return interruption.second < state.ended; });
+         std::ranges::all_of(state.interruptions,
+                             [&](const auto& interruption) { return interruption.second < state.ended; });
 }
 
 void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin_event) {
@@ -155,9 +155,9 @@ void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin
       (verb.is<verbs::Restart>() && !shows_end_of_restart(index, action)))
     return;
   const std::vector<Impairment>& impairments = index.facts.impairments;
-  const bool offline = std::any_of(impairments.begin(), impairments.end(), [&](const Impairment& disk) {
+  const bool offline = std::ranges::any_of(impairments, [&](const Impairment& disk) {
     return (disk.kind == ImpairmentKind::disk_full || disk.kind == ImpairmentKind::disk_failed) &&
-           has_element(state.hosts, disk.host) && disk.begin < action.stamp && action.stamp < disk.end;
+           std::ranges::contains(state.hosts, disk.host) && disk.begin < action.stamp && action.stamp < disk.end;
   });
   StoryLine& line =
       story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, state.hosts, std::move(message));
@@ -216,8 +216,7 @@ void narrate_failed_entries(Narration& story) {
     const Entry& entry = index.view.scenario().timeline[i];
     const EntryState& state = index.view.timeline().entries[i];
     if (state.applied_at == kNever || state.status != EntryStatus::failed || state.got.empty() ||
-        std::any_of(index.facts.actions.begin(), index.facts.actions.end(),
-                    [&](const ActionFact& action) { return action.entry == i; }))
+        std::ranges::any_of(index.facts.actions, [&](const ActionFact& action) { return action.entry == i; }))
       continue;
     const Message message = entry.verb().admin_request ? action_message(index, i)
                                                        : Message{"story.entry-fails", {{"entry", entry_label(entry)}}};

@@ -6,7 +6,6 @@
 #include <ostream>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "sim/commands/apptest/command_words.hpp"
 #include "sim/commands/apptest/cures.hpp"
 #include "sim/commands/apptest/outputs.hpp"
@@ -45,8 +44,7 @@ struct Run {
   bool has_no_fetch() const { return observed && observed->outcome.worker == wire::kNoFetch; }
   // A client library can stall between an assignment and its first fetch now and then.
   bool has_stalled() const {
-    return observed &&
-           std::any_of(observed->groups.begin(), observed->groups.end(), [this](const ObservedGroup& group) {
+    return observed && std::ranges::any_of(observed->groups, [this](const ObservedGroup& group) {
              return group["never_resumed"] != 0 && (has_no_fetch() || group["unread"] + group["has_uncommitted"] > 0);
            });
   }
@@ -61,17 +59,16 @@ std::int64_t total_of(const Observed& run, ObservedApplication::Key figure) {
 bool has_connected(const Run& run) { return run.observed && total_of(*run.observed, "connections") > 0; }
 
 bool has_proven_bug(const ScheduleResult& result) {
-  return std::any_of(result.bugs.begin(), result.bugs.end(), [](const Bug& bug) { return bug.is_proven; });
+  return std::ranges::any_of(result.bugs, [](const Bug& bug) { return bug.is_proven; });
 }
 
 bool has_stalled_in_library(const ScheduleResult& result) {
-  return std::any_of(result.expected.begin(), result.expected.end(),
-                     [](const Bug& bug) { return bug.may_be_in_library; });
+  return std::ranges::any_of(result.expected, [](const Bug& bug) { return bug.may_be_in_library; });
 }
 
 bool took_effect(const Schedule& schedule, const Observed& run, const Baseline& baseline) {
   constexpr double kLastResponse = 0.03;  // in seconds; the work from before the fault still arrives
-  if (run.has_idle_entry || has_element(run.failed_expectations, schedule.took_effect)) return false;
+  if (run.has_idle_entry || std::ranges::contains(run.failed_expectations, schedule.took_effect)) return false;
   const auto rebalances = [&](const Observed& in) { return in.of_groups(*in.find(kWorkerName), "rebalances"); };
   // This fault waits for a heartbeat.
   if (schedule.kind == "graceful-rebalance" && rebalances(run) <= rebalances(baseline.first)) return false;
@@ -144,8 +141,8 @@ class ApplicationTest {
 
   int exit_status() const {
     const auto has = [this](Status status) {
-      return std::any_of(report_.schedules.begin(), report_.schedules.end(),
-                         [status](const ScheduleResult& result) { return result.status == status; });
+      return std::ranges::any_of(report_.schedules,
+                                 [status](const ScheduleResult& result) { return result.status == status; });
     };
     if (ServedProcesses::interrupted()) return exit_code::interrupted;
     if (has(Status::error) || !report_.error.empty()) return exit_code::usage;
@@ -460,8 +457,8 @@ class ApplicationTest {
             say("test.note.output-varies",
                 {{"topic", output.topic}, {"first", output.first.written()}, {"second", output.second.written()}}));
     for (const std::string& topic : run.applications[baseline_.subject()].topics)
-      if (std::none_of(outputs.begin(), outputs.end(),
-                       [&](const Output& output) { return output.topic.empty() || output.topic == topic; }))
+      if (std::ranges::none_of(outputs,
+                               [&](const Output& output) { return output.topic.empty() || output.topic == topic; }))
         report_.notes.push_back(
             say(baseline_.side_topics.contains(topic) ? "test.note.no-output" : "test.note.rare-output",
                 {{"topic", topic}}));
@@ -481,8 +478,8 @@ class ApplicationTest {
     }
     const std::vector<std::size_t> missed = run_some(planned, due);
     std::vector<std::size_t> again;
-    std::copy_if(missed.begin(), missed.end(), std::back_inserter(again),
-                 [&](std::size_t i) { return early[i].entries != planned[i].entries; });
+    std::ranges::copy_if(missed, std::back_inserter(again),
+                         [&](std::size_t i) { return early[i].entries != planned[i].entries; });
     if (!stopped()) run_some(early, again);
     for (ScheduleResult& result : report_.schedules)
       if (result.status == Status::not_tested && result.detail.empty()) {

@@ -57,7 +57,7 @@ bool Baseline::may_have_side_topics() const {
   const ObservedApplication *one = first.find(kWorkerName), *other = second.find(kWorkerName);
   if (has_writer()) return one->outputs.size() > 1;
   if (one == nullptr || other == nullptr || (*one)["received"] == 0) return false;
-  return std::any_of(one->outputs.begin(), one->outputs.end(), [other](const ObservedTopic& topic) {
+  return std::ranges::any_of(one->outputs, [other](const ObservedTopic& topic) {
     const ObservedTopic* again = other->output(topic.name);
     return topic["sent"] < kMany || again == nullptr || (*again)["sent"] != topic["sent"];
   });
@@ -83,12 +83,12 @@ bool Baseline::commits_ahead(const std::string& group) const {
 }
 
 bool Baseline::has_witness_lines() const {
-  return first.witnessed > 0 || std::any_of(first.groups.begin(), first.groups.end(),
-                                            [](const ObservedGroup& group) { return group["processed"] > 0; });
+  return first.witnessed > 0 ||
+         std::ranges::any_of(first.groups, [](const ObservedGroup& group) { return group["processed"] > 0; });
 }
 
 bool Baseline::has_witness(const std::string& group) const {
-  return std::any_of(first.groups.begin(), first.groups.end(), [&](const ObservedGroup& known) {
+  return std::ranges::any_of(first.groups, [&](const ObservedGroup& known) {
     return known["processed"] > 0 && (known.name == group || first.groups.size() == 1);
   });
 }

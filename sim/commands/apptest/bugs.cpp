@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "sim/commands/apptest/cure_choice.hpp"
 #include "sim/commands/apptest/cures.hpp"
 #include "sim/commands/apptest/outputs.hpp"
@@ -38,7 +37,7 @@ class BugFinder {
     unwitnessed();
     if (run_.fault_at) processes();
     check();
-    std::erase_if(bugs_, [this](const Bug& bug) { return has_element(options_.ignored, bug.id); });
+    std::erase_if(bugs_, [this](const Bug& bug) { return std::ranges::contains(options_.ignored, bug.id); });
     return bugs_;
   }
 
@@ -339,16 +338,16 @@ class BugFinder {
     if (!has_fault() && is_low) add("low-commit", group["commits_one_too_low"], group.name);
     Bug* skipped = add("skipped", group["skipped"], group.name);
     const std::vector<ObservedGroup>& before = baseline_.first.groups;
-    if (!has_fault() || std::any_of(before.begin(), before.end(),
-                                    [](const ObservedGroup& earlier) { return earlier.known("skipped") != 0; }))
+    if (!has_fault() ||
+        std::ranges::any_of(before, [](const ObservedGroup& earlier) { return earlier.known("skipped") != 0; }))
       guess(skipped, {"test.confirm.seek"});
   }
 
   // It is proven if the worker finishes the same input without faults, because `serve` has then waited for long. It is
   // also proven if both runs without faults show it.
   void unfinished_worker() {
-    const auto worker = std::find_if(run_.applications.begin(), run_.applications.end(),
-                                     [this](const ObservedApplication& application) { return is_worker(application); });
+    const auto worker = std::ranges::find_if(
+        run_.applications, [this](const ObservedApplication& application) { return is_worker(application); });
     if (worker == run_.applications.end() || run_.timed_out || !run_.outcome.command.empty() ||
         wire::is_death_by_signal(run_.outcome.worker))
       return;
@@ -403,9 +402,8 @@ class BugFinder {
   // This also finds the records of a worker that keeps its offsets elsewhere, or that changes its group id.
   void unwitnessed() {
     const std::int64_t fewer = expected_lines() - run_.witnessed;
-    const bool is_known = std::any_of(bugs_.begin(), bugs_.end(), [](const Bug& bug) {
-      return bug.is_proven && (bug.id == "unprocessed" || bug.id == "skipped");
-    });
+    const bool is_known = std::ranges::any_of(
+        bugs_, [](const Bug& bug) { return bug.is_proven && (bug.id == "unprocessed" || bug.id == "skipped"); });
     if (fewer <= 0 || is_known || has_failed() || !baseline_.is_finished(run_)) return;
     add_bug("unprocessed", fewer,
             say("test.evidence.fewer-lines", {{"count", run_.witnessed}, {"expected", expected_lines()}}));

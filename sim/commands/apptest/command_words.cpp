@@ -38,13 +38,13 @@ std::vector<std::string> shared_words(const TestOptions& options, const wire::Pr
   add_option_words(words, "--key", options.security.key);
   add_option_words(words, "--truststore", options.security.truststore);
   if (!processes.command.empty()) words.emplace_back("--");
-  words.insert(words.end(), processes.command.begin(), processes.command.end());
+  words.append_range(processes.command);
   return words;
 }
 
 wire::PasswordMask password_mask(const TestOptions& options) {
   std::vector<std::string> words{"sh", "-c", options.processes.worker, "sh", "-c", options.processes.check};
-  words.insert(words.end(), options.processes.command.begin(), options.processes.command.end());
+  words.append_range(options.processes.command);
   return {options.security.users, words};
 }
 

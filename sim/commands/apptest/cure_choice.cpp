@@ -62,10 +62,9 @@ struct Conduct {
   }
   bool commits_ahead() const {
     return in_run("premature_commits") > 0 ||
-           std::any_of(now.groups.begin(), now.groups.end(),
-                       [this](const std::string& group) { return baseline.commits_ahead(group); });
+           std::ranges::any_of(now.groups, [this](const std::string& group) { return baseline.commits_ahead(group); });
   }
-  bool uses(const char* library) const { return std::count(now.libraries.begin(), now.libraries.end(), library) > 0; }
+  bool uses(const char* library) const { return std::ranges::contains(now.libraries, library); }
   bool uses_kafka_python() const { return uses("kafka-python"); }
   bool commits_ahead_in_loop() const { return commits_ahead() && uses_kafka_python(); }
   bool commits_backwards() const { return in_run("backward_commits") > 0 && !commits_ahead(); }
@@ -244,7 +243,7 @@ Causes causes_of(const std::string& bug, const Output& output, const Schedule& s
   const std::string own = "test.cure." + bug;
   Causes causes{.general = say(own)};
   for (const CureRow& row : kCureRows) {
-    const bool has_bug = (" " + std::string{row.bugs} + " ").find(" " + bug + " ") != std::string::npos;
+    const bool has_bug = (" " + std::string{row.bugs} + " ").contains(" " + bug + " ");
     if (!has_bug || (row.applies != nullptr && !(conduct.*row.applies)())) continue;
     std::string text = say(row.message == nullptr ? own : row.message);
     if (row.of_library != Cure::none) text += " " + library_cure(row.of_library, conduct.now.libraries, row.second);

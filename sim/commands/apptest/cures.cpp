@@ -165,7 +165,7 @@ constexpr LibraryRow kLibraryRows[] = {
 };
 
 bool is_among(const LibraryRow& row, const std::vector<std::string>& libraries) {
-  return std::count(libraries.begin(), libraries.end(), row.id) > 0;
+  return std::ranges::contains(libraries, row.id);
 }
 
 }  // namespace

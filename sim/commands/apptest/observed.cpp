@@ -7,9 +7,9 @@
 #include <span>
 #include <sstream>
 
-#include "core/base/has_element.hpp"
 #include "core/base/lookup.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 #include "sim/scenario/model/outside_verbs.hpp"
@@ -38,9 +38,9 @@ std::optional<double> seconds_in(const JsonValue& value) {
 // The largest part that has a key gives its causes.
 void read_causes(const JsonValue& problem, Observed& observed) {
   for (const JsonValue& part : problem["parts"].elements()) {
-    std::string causes;
-    for (const JsonValue& cause : part["causes"].elements())
-      causes += (causes.empty() ? "" : " ") + cause["text"].string();
+    std::vector<std::string> texts;
+    for (const JsonValue& cause : part["causes"].elements()) texts.push_back(cause["text"].string());
+    const std::string causes = joined(texts, " ");
     if (const std::string metric = problem["metric"].string(); !metric.empty())
       observed.reasons.try_emplace(metric + " ", causes);
     for (const JsonValue& occurrence : part["occurrences"].elements()) {
@@ -87,7 +87,7 @@ bool ObservedApplication::is_at_least_once_worker() const {
   return name == kWorkerName && (*this)["committed_transactions"] == 0;
 }
 
-bool ObservedApplication::has_group(const std::string& group) const { return has_element(groups, group); }
+bool ObservedApplication::has_group(const std::string& group) const { return std::ranges::contains(groups, group); }
 
 const ObservedTopic* ObservedApplication::output(const std::string& topic) const {
   return find_element(outputs, [&](const ObservedTopic& other) { return other.name == topic; });
@@ -142,7 +142,7 @@ std::optional<Observed> read_observed(const std::filesystem::path& file, const w
   if (observed.applications.empty()) return std::nullopt;
   for (const std::string& name : result["real_groups"].keys()) {
     const auto has_group = [&name](const ObservedApplication& application) { return application.has_group(name); };
-    if (std::none_of(observed.applications.begin(), observed.applications.end(), has_group)) continue;
+    if (std::ranges::none_of(observed.applications, has_group)) continue;
     ObservedGroup& group = observed.groups.emplace_back();
     group.name = name;
     read_figures(result["real_groups"][name], result_fields::kRealGroup, group.values);
@@ -177,7 +177,7 @@ std::int64_t count_witnessed(const std::filesystem::path& file, const wire::Proc
   for (const std::string& feed : processes.feeds) topics.insert(wire::feed_topic(feed));
   std::ifstream lines{file};
   for (std::string word; lines >> word;)
-    if (word.find('@') != std::string::npos && topics.contains(word.substr(0, word.rfind('-')))) records.insert(word);
+    if (word.contains('@') && topics.contains(word.substr(0, word.rfind('-')))) records.insert(word);
   return std::ssize(records);
 }
 

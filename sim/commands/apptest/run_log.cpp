@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/serve/server/test_plan.hpp"
 
 namespace kafkasim::sim::apptest {
@@ -34,7 +35,7 @@ bool RunLog::mentions_terminal() const {
   for (const std::vector<std::string>* lines : {&command, &worker})
     for (const std::string& line : *lines)
       for (const char* word : {"/dev/tty", "no tty", "not a tty", "not a TTY", " terminal"})
-        if (line.find(word) != std::string::npos) return true;
+        if (line.contains(word)) return true;
   return false;
 }
 
@@ -56,10 +57,11 @@ RunLog collect_run_log(const std::string& run, const wire::PasswordMask& mask) {
 
 std::string last_words(const std::vector<std::string>& lines) {
   constexpr std::size_t kShownLines = 2;
-  std::string text;
+  std::vector<std::string> shown;
   for (std::size_t i = lines.size() - std::min(lines.size(), kShownLines); i < lines.size(); ++i)
-    text += (text.empty() ? "" : " | ") + lines[i].substr(std::min(lines[i].find_first_not_of(' '), lines[i].size()));
-  return text;
+    shown.push_back(lines[i].substr(std::min(lines[i].find_first_not_of(' '), lines[i].size())));
+  std::erase(shown, "");
+  return joined(shown, " | ");
 }
 
 }  // namespace kafkasim::sim::apptest

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include <fmt/format.h>
+
 #include "core/base/invariant.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
@@ -53,8 +55,8 @@ void add_topics(Node& root, const Scenario& scenario, const TestOptions& options
   for (const std::string& feed : options.processes.feeds) wanted.push_back(wire::feed_topic(feed));
   for (const std::string& option : wanted) {
     const auto [name, partitions] = topic_option(option);
-    if (std::none_of(scenario.topics.begin(), scenario.topics.end(),
-                     [&topic = name](const TopicSpec& declared) { return declared.name == topic; }))
+    if (std::ranges::none_of(scenario.topics,
+                             [&topic = name](const TopicSpec& declared) { return declared.name == topic; }))
       add_defaults(section(section(root, "topics"), name), "{ partitions: " + std::to_string(partitions) + " }");
   }
   // A relay may write to the partition that it has read.
@@ -71,9 +73,8 @@ bool is_nameable(const std::string& group, const Baseline& baseline, const Node&
   for (const char* named : {"outside", "topics", "producers", "consumers"})
     if (root.find(named) != nullptr && root.find(named)->find(group) != nullptr) return false;
   return !group.empty() && std::isalpha(static_cast<unsigned char>(group.front())) != 0 &&
-         std::all_of(group.begin(), group.end(), is_plain) && group != "fault" && group != "none" && group != "null" &&
-         std::any_of(baseline.second.groups.begin(), baseline.second.groups.end(),
-                     [&](const ObservedGroup& other) { return other.name == group; });
+         std::ranges::all_of(group, is_plain) && group != "fault" && group != "none" && group != "null" &&
+         std::ranges::any_of(baseline.second.groups, [&](const ObservedGroup& other) { return other.name == group; });
 }
 
 // They make `kafkasim serve` fail for those bugs that one run shows without a baseline.
@@ -101,14 +102,13 @@ void add_expectations(Node& root, const Schedule& schedule, const Baseline& base
     if (schedule.name == kBaseline) none("poll_timeouts");
   }
   if (options.records)
-    expect("stored(" + baseline.first.applications[baseline.subject()].name +
-           ") >= " + std::to_string(*options.records));
+    expect(fmt::format("stored({}) >= {}", baseline.first.applications[baseline.subject()].name, *options.records));
   for (const ObservedGroup& group : baseline.first.groups) {
     if (reader.empty() || !baseline.has_witness(group.name) || !is_nameable(group.name, baseline, root)) continue;
     Node& application = section(section(root, "outside"), reader);
     if (application.find("groups") == nullptr) set_field(application, "groups", parsed("[]"));
     std::vector<Node>& groups = application.find("groups")->items;
-    if (std::none_of(groups.begin(), groups.end(), [&](const Node& listed) { return listed.text == group.name; }))
+    if (std::ranges::none_of(groups, [&](const Node& listed) { return listed.text == group.name; }))
       groups.push_back(scalar_node(group.name));
     expect("unprocessed(" + group.name + ") == 0");
   }
@@ -121,8 +121,8 @@ std::string group_that_commits_early(const Baseline& baseline, const Node& base)
   for (const Observed* run : {&baseline.first, &baseline.second})
     for (const ObservedGroup& group : run->groups)
       if (group["committed_early"] > 0 && baseline.has_witness(group.name) && is_nameable(group.name, baseline, base) &&
-          std::any_of(baseline.first.groups.begin(), baseline.first.groups.end(),
-                      [&](const ObservedGroup& other) { return other.name == group.name; }))
+          std::ranges::any_of(baseline.first.groups,
+                              [&](const ObservedGroup& other) { return other.name == group.name; }))
         return group.name;
   return "";
 }
@@ -145,11 +145,13 @@ Node base_scenario(const TestOptions& options) {
     INVARIANT(!loaded.scenarios.empty(), "the command has checked the file");
     scenario = loaded.scenarios.front().front();
     if (!scenario->timeline.empty())
-      throw OutputError{options.file + ":" + std::to_string(scenario->timeline.front().place.line) +
-                        ": `test` writes its own timelines; remove this one, or run the file with `kafkasim serve`"};
+      throw OutputError{
+          fmt::format("{}:{}: `test` writes its own timelines; remove this one, or run the file with `kafkasim serve`",
+                      options.file, scenario->timeline.front().place.line)};
     if (!scenario->expect.empty())
-      throw OutputError{options.file + ":" + std::to_string(scenario->expect.front().place.line) +
-                        ": `test` makes its own checks; remove 'expect', or run the file with `kafkasim serve`"};
+      throw OutputError{
+          fmt::format("{}:{}: `test` makes its own checks; remove 'expect', or run the file with `kafkasim serve`",
+                      options.file, scenario->expect.front().place.line)};
     root = tree_of_run(*scenario, loaded.texts.front(), {}, {});
     erase_field(root, "duration");
   }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include <fmt/format.h>
+
 #include "sim/commands/apptest/cures.hpp"
 #include "sim/commands/apptest/outputs.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
@@ -236,8 +238,7 @@ std::vector<Habits> habits_of(const Baseline& baseline, const TestOptions& optio
 
 // The worker is the subject of the test, and a command then only writes its input.
 std::string_view reason_to_omit(const ScheduleRow& row, const std::vector<Habits>& applications) {
-  const auto worker =
-      std::find_if(applications.begin(), applications.end(), [](const Habits& habits) { return habits.is_worker; });
+  const auto worker = std::ranges::find_if(applications, [](const Habits& habits) { return habits.is_worker; });
   return lacks(row, worker != applications.end() ? *worker : applications.front());
 }
 
@@ -251,8 +252,7 @@ Message needs_of_worker(const Habits& habits, const Baseline& baseline, const Te
 std::string filled(std::string_view pattern, const std::vector<std::pair<std::string_view, std::string>>& words) {
   std::string text;
   while (!pattern.empty()) {
-    const auto word =
-        std::find_if(words.begin(), words.end(), [&](const auto& pair) { return pattern.starts_with(pair.first); });
+    const auto word = std::ranges::find_if(words, [&](const auto& pair) { return pattern.starts_with(pair.first); });
     text += word == words.end() ? std::string{pattern.front()} : word->second;
     pattern.remove_prefix(word == words.end() ? 1 : word->first.size());
   }
@@ -286,12 +286,12 @@ Schedule schedule_of(const ScheduleRow& row, const Habits& habits, const std::st
   const Duration outage = outage_of(row.kind, habits, options);
   const std::int64_t commit = early || options.processes.feeds.empty() ? 1 : wire::kAimedCommit;
   const auto sent = [&](std::int64_t count) {
-    return "sent(" + application.name + ") >= " + std::to_string(habits.log_records + std::max<std::int64_t>(count, 1));
+    return fmt::format("sent({}) >= {}", application.name, habits.log_records + std::max<std::int64_t>(count, 1));
   };
   const std::string reads = "received(" + application.name + ") >= 1";
-  const std::string busy = "received(" + application.name +
-                           ") >= " + std::to_string(early ? 1 : (application["received"] + 1) / 2) +
-                           ", lasting: " + seconds_node(early ? 1ms : part).text;
+  const std::string busy =
+      fmt::format("received({}) >= {}, lasting: {}", application.name, early ? 1 : (application["received"] + 1) / 2,
+                  seconds_node(early ? 1ms : part).text);
   const bool reads_in_group = !application.groups.empty() && application["received"] > 0;
   std::string begins = habits.writes && !reads_in_group ? sent(records / 3) : reads;
   // Without members, only a commit shows which group the application uses.
@@ -309,7 +309,7 @@ Schedule schedule_of(const ScheduleRow& row, const Habits& habits, const std::st
       {"READS", reads},
       {"BUSY", habits.only_writes ? sent(records / 3) : busy},
       {"AT_RISK", early || habits.early_group.empty() ? busy : "committed_early(" + habits.early_group + ") >= 1"},
-      {"AIMED", "offset_commits(" + application.name + ") >= " + std::to_string(commit)},
+      {"AIMED", fmt::format("offset_commits({}) >= {}", application.name, commit)},
       {"MOMENT", early ? "1ms" : "100ms"},
       {"BEGINS", begins},
       {"COMMITS", application["offset_commits"] > 0 ? "offset_commits(" + application.name + ") >= 1" : reads},
@@ -343,7 +343,7 @@ std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions&
   const std::vector<Habits> applications = habits_of(baseline, options);
   std::vector<Schedule> schedules;
   for (const ScheduleRow& row : kScheduleRows) {
-    if (!options.only.empty() && std::count(options.only.begin(), options.only.end(), row.kind) == 0) continue;
+    if (!options.only.empty() && !std::ranges::contains(options.only, row.kind)) continue;
     const std::size_t before = schedules.size();
     const bool needs_worker = row.concerns >= Concerns::committing_worker;
     for (const Habits& habits : applications) {
@@ -381,7 +381,7 @@ std::vector<LeftOut> left_out_for(const Baseline& baseline, const TestOptions& o
   std::vector<LeftOut> left_out;
   for (const ScheduleRow& row : kScheduleRows)
     if (row.concerns != Concerns::writing_worker &&  // only a service that writes has these, and it has all of them
-        std::none_of(schedules.begin(), schedules.end(), [&](const Schedule& other) { return other.kind == row.kind; }))
+        std::ranges::none_of(schedules, [&](const Schedule& other) { return other.kind == row.kind; }))
       left_out.push_back({std::string{row.kind}, {reason_to_omit(row, applications)}});
   return left_out;
 }

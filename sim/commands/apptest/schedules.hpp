@@ -28,7 +28,7 @@ struct Schedule {
     return kind == "lagging-followers" || kind == "too-few-replicas" || kind == "rolling-restart" ||
            kind == "coordinator-crash";
   }
-  bool is_rebalance() const { return kind.find("rebalance") != std::string::npos; }
+  bool is_rebalance() const { return kind.contains("rebalance"); }
   /// `serve` sends SIGTERM as soon as the command has succeeded. No timeline entry can name that moment.
   bool terminates_after_command() const { return kind == "sigterm-after-command" || kind == "sigterm-during-retries"; }
 };

@@ -66,7 +66,7 @@ ServedProcesses::ServedProcesses(Duration limit) : deadline_{WallClock::now() + 
 ServedProcesses::~ServedProcesses() {
   for (bool killed = true; std::exchange(killed, false);)
     for (const pid_t child : own_children())
-      if (std::count(inherited_.begin(), inherited_.end(), child) == 0 && ::kill(child, SIGKILL) == 0)
+      if (!std::ranges::contains(inherited_, child) && ::kill(child, SIGKILL) == 0)
         killed = ::waitpid(child, nullptr, 0) == child || killed;
   for (const int number : kStopSignals)
     if (std::signal(number, SIG_DFL) == SIG_IGN) std::signal(number, SIG_IGN);

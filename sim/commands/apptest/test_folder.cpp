@@ -7,6 +7,8 @@
 
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/files/file_list.hpp"
@@ -21,7 +23,7 @@ namespace fs = std::filesystem;
 constexpr std::string_view kMarker = "# `kafkasim test` replaces this folder. Its journals contain your records.\n*\n";
 
 std::string signed_text(const std::string& text) {
-  return "# Written by `kafkasim test` (checksum " + std::to_string(wire::crc32c(text)) + "). Edit a copy.\n" + text;
+  return fmt::format("# Written by `kafkasim test` (checksum {}). Edit a copy.\n{}", wire::crc32c(text), text);
 }
 
 bool is_unedited_schedule(const fs::path& file) {

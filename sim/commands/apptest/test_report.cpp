@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/strings.hpp"
@@ -18,9 +20,8 @@ using Status = ScheduleResult::Status;
 constexpr std::size_t kStatusWidth = 6;
 
 std::size_t count_of(const TestReport& report, Status status) {
-  return static_cast<std::size_t>(
-      std::count_if(report.schedules.begin(), report.schedules.end(),
-                    [status](const ScheduleResult& other) { return other.status == status; }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+      report.schedules, [status](const ScheduleResult& other) { return other.status == status; }));
 }
 
 class Lines {
@@ -94,15 +95,15 @@ std::string junit_case(const ScheduleResult& result) {
   std::string text = "    <testcase classname=\"kafkasim\" name=\"" + xml(result.schedule.name) + "\" time=\"" +
                      seconds_text(result.took) + "\">\n";
   Lines proven{120}, guessed{120};
-  std::string titles;
+  std::vector<std::string> titles;
   for (const Bug& bug : result.bugs) {
     Lines& lines = bug.is_proven ? proven : guessed;
     lines.add("", 0, bug_title(bug));
     add_details(lines, bug, result, {});
-    if (bug.is_proven) titles += (titles.empty() ? "" : "; ") + bug_title(bug);
+    if (bug.is_proven) titles.push_back(bug_title(bug));
   }
   if (result.status == Status::bug)
-    text += "      <failure message=\"" + xml(titles) + "\">" + xml(proven.text) + "</failure>\n";
+    text += "      <failure message=\"" + xml(joined(titles, "; ")) + "\">" + xml(proven.text) + "</failure>\n";
   if (result.status == Status::error || result.status == Status::not_tested)
     text += std::string{result.status == Status::error ? "      <error" : "      <skipped"} + " message=\"" +
             xml(result.detail) + "\"/>\n";
@@ -144,7 +145,7 @@ std::string report_text(const TestReport& report, std::size_t columns, bool colo
     lines.add("--    ", kStatusWidth, say("test.not-tested", {{"names", joined(names, ", ")}, {"why", why}}));
   std::vector<std::string> reasons;
   for (const LeftOut& first : report.left_out) {
-    if (std::count(reasons.begin(), reasons.end(), first.reason.text()) > 0) continue;
+    if (std::ranges::contains(reasons, first.reason.text())) continue;
     std::vector<std::string> kinds;
     for (const LeftOut& other : report.left_out)
       if (other.reason == first.reason) kinds.push_back(other.kind);
@@ -210,15 +211,14 @@ std::string report_json(const TestReport& report) {
 }
 
 std::string report_junit(const TestReport& report) {
-  const auto attribute = [](const char* key, std::size_t value) {
-    return " " + std::string{key} + "=\"" + std::to_string(value) + "\"";
-  };
+  const auto attribute = [](const char* key, std::size_t value) { return fmt::format(" {}=\"{}\"", key, value); };
   const std::size_t whole = report.error.empty() ? 0 : 1;
-  std::string text =
-      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"kafkasim test\"" +
-      attribute("tests", report.schedules.size() + whole) + attribute("failures", count_of(report, Status::bug)) +
-      attribute("errors", count_of(report, Status::error) + whole) +
-      attribute("skipped", count_of(report, Status::not_tested)) + " time=\"" + seconds_text(report.took) + "\">\n";
+  std::string text = fmt::format(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"kafkasim test\"{}{}{}{} "
+      "time=\"{}\">\n",
+      attribute("tests", report.schedules.size() + whole), attribute("failures", count_of(report, Status::bug)),
+      attribute("errors", count_of(report, Status::error) + whole),
+      attribute("skipped", count_of(report, Status::not_tested)), seconds_text(report.took));
   for (const ScheduleResult& result : report.schedules) text += junit_case(result);
   if (whole > 0)
     text += junit_case({.schedule = {"all schedules", ""}, .status = Status::error, .detail = report.error});

@@ -1,6 +1,6 @@
 #include "sim/commands/apptest/verdict.hpp"
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
 
 namespace kafkasim::sim::apptest {
 namespace {
@@ -14,8 +14,8 @@ std::size_t explained(const Schedules& schedules, const Bug& bug, const std::str
     bool explains = false;
     for (const Bug& other : result.bugs)
       explains = explains || (other.is_proven >= bug.is_proven &&
-                              (has_element(other.causes.shown, cause) || has_element(other.causes.possible, cause) ||
-                               other.causes.general == cause));
+                              (std::ranges::contains(other.causes.shown, cause) ||
+                               std::ranges::contains(other.causes.possible, cause) || other.causes.general == cause));
     count += explains ? 1 : 0;
   }
   return count;
@@ -24,7 +24,8 @@ std::size_t explained(const Schedules& schedules, const Bug& bug, const std::str
 bool fits_each_run(const Schedules& schedules, const Bug& bug, const std::string& cause) {
   for (const ScheduleResult& result : schedules)
     for (const Bug& other : result.bugs)
-      if (other.id == bug.id && other.is_proven >= bug.is_proven && !has_element(other.causes.possible, cause))
+      if (other.id == bug.id && other.is_proven >= bug.is_proven &&
+          !std::ranges::contains(other.causes.possible, cause))
         return false;
   return true;
 }
@@ -73,7 +74,8 @@ bool add_finding(Schedules& schedules, int rank) {
   for (const ScheduleResult& result : schedules)
     for (const Bug& bug : result.bugs)
       if (&result != where && where->schedule.name != kBaseline && bug.is_proven == finding->is_proven &&
-          stands_for(*finding, bug) && is_open(schedules, bug) && !has_element(finding->also, result.schedule.name))
+          stands_for(*finding, bug) && is_open(schedules, bug) &&
+          !std::ranges::contains(finding->also, result.schedule.name))
         finding->also.push_back(result.schedule.name);
   finding->rank = rank;
   return true;
@@ -113,7 +115,7 @@ std::vector<std::string> notes_on_expected(const Schedules& schedules) {
     for (const ScheduleResult& result : schedules)
       for (const Bug& bug : result.expected) {
         if (bug.id != id) continue;
-        if (!has_element(names, result.schedule.name)) names.push_back(result.schedule.name);
+        if (!std::ranges::contains(names, result.schedule.name)) names.push_back(result.schedule.name);
         if (largest != nullptr && bug.count <= largest->count) continue;
         largest = &bug;
         where = result.schedule.name;

@@ -4,6 +4,7 @@
 #include <optional>
 #include <ostream>
 #include <set>
+#include <span>
 
 #include "core/base/lookup.hpp"
 #include "core/group/assignor/assignor.hpp"
@@ -257,8 +258,7 @@ class AssignRounds {
 
   static std::string first_of(const std::vector<std::string>& all) {
     constexpr std::size_t kMost = 12;
-    std::string text;
-    for (std::size_t i = 0; i < std::min(all.size(), kMost); ++i) text += (i == 0 ? "" : ", ") + all[i];
+    const std::string text = joined(std::span{all}.first(std::min(all.size(), kMost)), ", ");
     return all.size() > kMost ? text + " and " + std::to_string(all.size() - kMost) + " more" : text;
   }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
@@ -309,8 +311,7 @@ std::string first_help_text(std::size_t columns) {
   const std::vector<OptionHelp> commands = command_rows();
   std::vector<OptionHelp> rows;
   for (const std::string_view name : names)
-    rows.push_back(
-        *std::find_if(commands.begin(), commands.end(), [&](const OptionHelp& row) { return row.names == name; }));
+    rows.push_back(*std::ranges::find_if(commands, [&](const OptionHelp& row) { return row.names == name; }));
   return "kafkasim simulates an Apache Kafka cluster under faults.\n\n"
          "Usage: kafkasim COMMAND [ARGUMENTS]\n\n" +
          help_table(rows, columns) +
@@ -321,13 +322,16 @@ std::string first_help_text(std::size_t columns) {
 }
 
 std::string all_commands_text(std::size_t columns) {
-  return "Usage: kafkasim COMMAND [ARGUMENTS]\n\n" + help_paragraphs(std::string{kProgramDescription}, columns) +
-         "\nCommands:\n" + help_table(command_rows(), columns) + "\nOptions:\n" +
-         help_table({{"-h, --help", "Print the main commands. After a command, print the help of that command."},
-                     {"--version", "Print the version. `-V` is the short form."}},
-                    columns) +
-         help_examples(program_examples()) + "\n" +
-         help_paragraphs("Exit status: " + std::string{kProgramStatuses}, columns);
+  return fmt::format(
+      "Usage: kafkasim COMMAND [ARGUMENTS]\n\n"
+      "{}\nCommands:\n"
+      "{}\nOptions:\n"
+      "{}{}\n{}",
+      help_paragraphs(std::string{kProgramDescription}, columns), help_table(command_rows(), columns),
+      help_table({{"-h, --help", "Print the main commands. After a command, print the help of that command."},
+                  {"--version", "Print the version. `-V` is the short form."}},
+                 columns),
+      help_examples(program_examples()), help_paragraphs("Exit status: " + std::string{kProgramStatuses}, columns));
 }
 
 std::string command_help_text(const CommandHelp& help, std::size_t columns) {

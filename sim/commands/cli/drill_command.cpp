@@ -154,9 +154,9 @@ class Drill {
   // Loads the files that the words name, or else the lessons that match them. Returns false if there is no question.
   bool load() {
     std::error_code error;
-    const bool are_files = !options_.words.empty() &&
-                           std::all_of(options_.words.begin(), options_.words.end(),
-                                       [&](const auto& word) { return std::filesystem::is_regular_file(word, error); });
+    const bool are_files = !options_.words.empty() && std::ranges::all_of(options_.words, [&](const auto& word) {
+      return std::filesystem::is_regular_file(word, error);
+    });
     from_lessons_ = !are_files;
     if (options_.interview)
       choose_interview();

@@ -2,8 +2,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <ostream>
+#include <ranges>
 #include <set>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
@@ -40,7 +43,7 @@ std::vector<std::string> workers_of(const std::vector<ScenarioPtr>& variants) {
     for (const GroupSpec& group : scenario->consumers)
       for (const MemberSpec& member : group.members)
         names.insert(member.pipeline.on() ? member.pipeline.name : group.name);
-  return {names.begin(), names.end()};
+  return {std::from_range, names};
 }
 
 // "at-least-once.07-broker-2.yaml"
@@ -49,8 +52,7 @@ std::string file_name(const Exploration& found, std::size_t number, std::size_t 
   std::string name = found.variant.empty() ? "" : found.variant + ".";
   name += std::string(std::max<std::size_t>(2, last.size()) - std::min<std::size_t>(2, digits.size()), '0');
   name += digits + "-" + found.path.participants[crash.point.participant].target + ".yaml";
-  std::replace_if(
-      name.begin(), name.end(), [](char c) { return c == ' ' || c == '/'; }, '-');
+  std::ranges::replace_if(name, [](char c) { return c == ' ' || c == '/'; }, '-');
   return name;
 }
 
@@ -74,8 +76,8 @@ class Explorer {
       directory_->publish();
     }
     print_results();
-    const bool harmful = std::any_of(explorations_.begin(), explorations_.end(),
-                                     [](const Exploration& exploration) { return exploration.harmful_count() > 0; });
+    const bool harmful = std::ranges::any_of(
+        explorations_, [](const Exploration& exploration) { return exploration.harmful_count() > 0; });
     return harmful ? exit_code::fails : exit_code::holds;
   }
 
@@ -116,7 +118,7 @@ class Explorer {
             (options_.variant.empty() || options_.variant == variant->variant))
           throw OutputError{say("explore.share-group", {{"worker", options_.crash}})};
     if (known.empty()) throw OutputError{say("explore.no-worker", {{"file", options_.file}})};
-    if (std::find(known.begin(), known.end(), options_.crash) == known.end())
+    if (!std::ranges::contains(known, options_.crash))
       throw OutputError{say("explore.unknown-worker", {{"worker", options_.crash}}) + hint(options_.crash, known)};
     keep_variants(variants, run.variants);
     return variants;
@@ -127,8 +129,8 @@ class Explorer {
     ExplorePlan plan{file_, options_.crash, kDowntime, options_.jobs == 0 ? all_cores() : options_.jobs, {}};
     plan.file.variant = scenario.variant;
     plan.file.seed = scenario.seed;
-    plan.file.each_record = std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
-                                        [&](const GroupSpec& group) { return group.name == options_.crash; });
+    plan.file.each_record =
+        std::ranges::any_of(scenario.consumers, [&](const GroupSpec& group) { return group.name == options_.crash; });
     plan.go_on = [this](std::size_t done, std::size_t total) {
       progress_.show_runs(done, total, 0);
       return !interrupted();
@@ -160,7 +162,7 @@ class Explorer {
 
   void write(const SavedFile& file) {
     // All scenarios share the same data files.
-    if (std::find(names_.begin(), names_.end(), file.name) != names_.end()) return;
+    if (std::ranges::contains(names_, file.name)) return;
     const fs::path place = directory_->path() / file.name;
     fs::create_directories(place.parent_path());
     write_file(place, file.copy_of.empty() ? file.text : read_file(file.copy_of));
@@ -191,15 +193,14 @@ class Explorer {
   }
 
   void suggest_next_command() {
-    const auto with_files =
-        std::find_if(files_.begin(), files_.end(), [](const auto& names) { return !names.empty(); });
+    const auto with_files = std::ranges::find_if(files_, [](const auto& names) { return !names.empty(); });
     SuggestedCommand suggestion;
     if (with_files != files_.end())
       suggestion = {"kafkasim run " + shell_path((fs::path{options_.out} / with_files->front()).string()),
                     {"explore.next.run"}};
-    else if (!directory_ && std::any_of(texts_.begin(), texts_.end(), [](const auto& texts) { return !texts.empty(); }))
-      suggestion = {"kafkasim explore " + shell_path(options_.file) + " --crash " + shell_word(options_.crash) +
-                        run_arguments() + " --out DIR",
+    else if (!directory_ && std::ranges::any_of(texts_, [](const auto& texts) { return !texts.empty(); }))
+      suggestion = {fmt::format("kafkasim explore {} --crash {}{} --out DIR", shell_path(options_.file),
+                                shell_word(options_.crash), run_arguments()),
                     {"explore.next.out"}};
     else
       return;

@@ -8,6 +8,7 @@
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/input_files.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::sim {
@@ -80,8 +81,7 @@ std::vector<Lesson> shipped_recordings() {
 
 std::vector<Lesson> search_lessons(const std::vector<Lesson>& lessons, const std::vector<std::string>& words) {
   if (words.empty()) return lessons;
-  std::string query;
-  for (const std::string& word : words) query += (query.empty() ? "" : " ") + word;
+  const std::string query = joined(words, " ");
   LessonSearch search{{}, read_file(shipped("scenarios") / "synonyms.txt")};
   for (const Lesson& lesson : lessons) search.add(lesson.file);
   std::vector<Lesson> hits;

@@ -48,7 +48,7 @@ std::string with_installed_schema(std::string text) {
   const std::size_t start = text.find(kComment), end = text.find('\n', start);
   if (end == std::string::npos) return text;
   const std::string schema = (shipped("scenarios") / "scenario.schema.json").string();
-  const bool is_usable = schema.find(' ') == std::string::npos && printable_line(schema) == schema;
+  const bool is_usable = !schema.contains(' ') && printable_line(schema) == schema;
   return text.replace(start, end + 1 - start, is_usable ? std::string{kComment} + schema + "\n" : "");
 }
 

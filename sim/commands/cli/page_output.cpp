@@ -11,7 +11,7 @@ namespace kafkasim::sim {
 
 OutputFile page_output(const std::filesystem::path& file, const char* option, const Terminal& terminal) {
   if (const std::string type = file.extension().string();
-      !type.empty() && type.find("htm") == std::string::npos && type.find("HTM") == std::string::npos)
+      !type.empty() && !type.contains("htm") && !type.contains("HTM"))
     terminal.err << "kafkasim: " << printable_line(say("warning.report-name", {{"name", file.string()}})) << "\n";
   return {file, option,
           [](std::string_view start) { return is_page(start) ? FileAuthor::kafkasim : FileAuthor::user; }};

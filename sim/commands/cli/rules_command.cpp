@@ -116,7 +116,7 @@ std::vector<Change> changes_between(Release older, Release newer) {
   for (const KafkaSetting& setting : kafka_settings()) add_default_changes(changes, setting, older, newer);
   add_new_settings(changes, newer);
   std::erase_if(changes, [&](const Change& change) { return change.release <= older || change.release > newer; });
-  std::stable_sort(changes.begin(), changes.end(), [](const Change& a, const Change& b) {
+  std::ranges::stable_sort(changes, [](const Change& a, const Change& b) {
     return a.kind != b.kind ? a.kind < b.kind : a.release < b.release;
   });
   return changes;

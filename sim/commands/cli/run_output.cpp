@@ -1,9 +1,13 @@
 #include "sim/commands/cli/run_output.hpp"
 
+#include <ranges>
 #include <set>
+
+#include <fmt/format.h>
 
 #include "sim/common/text/message.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/present/files/run_files.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -67,28 +71,26 @@ void RunOutput::choose_names(const std::vector<std::vector<ScenarioPtr>>& files)
 std::string RunOutput::name(const Scenario* scenario, std::optional<std::uint64_t> seed) const {
   const std::string& name = names_.at(scenario);
   if (!seed) return name;
-  return name + (name.empty() ? "" : ".") + "seed-" + std::to_string(*seed);
+  return fmt::format("{}{}seed-{}", name, name.empty() ? "" : ".", *seed);
 }
 
 std::string RunOutput::publish(const std::vector<Result>& results) {
   write_file(directory_.path() / "result.json", result_document(results));
   save_run(options_, saved_, finished_, directory_.path());
   directory_.publish();
-  std::string notices;
-  const auto notify = [&](Message notice) {
-    notices += (notices.empty() ? "" : "\n") + notice.set({"directory", options_.out}).text();
-  };
+  std::vector<std::string> notices;
+  const auto notify = [&](Message notice) { notices.push_back(notice.set({"directory", options_.out}).text()); };
   if (!directory_.recording_folder().empty())
     notify({"run.out.recording", {{"target", directory_.recording_folder().string()}}});
   if (directory_.replaced_another()) notify({"run.out.replaced"});
   for (const std::string& file : directory_.kept()) notify({"run.out.kept-file", {{"file", file}}});
-  return notices;
+  return joined(notices, "\n");
 }
 
 std::string RunOutput::publish_finished(const std::vector<Result>& results) {
   if (directory_.has_result()) return say("run.stopped.earlier-results", {{"directory", options_.out}});
   if (finished_.empty()) return say("run.stopped.none-finished");
-  std::set<std::string> complete{finished_.begin(), finished_.end()};
+  std::set<std::string> complete{std::from_range, finished_};
   complete.insert("scenario");
   std::vector<fs::path> unfinished;
   for (const auto& entry : fs::directory_iterator{directory_.path()})  // a single run has no folder of its own

@@ -6,6 +6,8 @@
 #include <ostream>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/util/files.hpp"
@@ -86,9 +88,7 @@ void save_run(const RunOptions& options, const SavedRun& saved, const std::vecto
   write_strings(json, "set", saved.sets);
   if (!options.variants.empty()) write_strings(json, "variants", options.variants);
   if (options.seed) json.key("seed").raw(std::to_string(*options.seed));
-  if (options.seeds)
-    json.key("seeds").raw("[" + std::to_string(options.seeds->first) + ", " + std::to_string(options.seeds->second) +
-                          "]");
+  if (options.seeds) json.key("seeds").raw(fmt::format("[{}, {}]", options.seeds->first, options.seeds->second));
   if (!options.start_date.empty()) json.key("start_date").string(options.start_date);
   if (options.focus) json.key("focus").boolean(true);
   if (saved.has_journal) json.key("journal").string(kJournalFile);
@@ -120,8 +120,8 @@ bool is_repeatable(const fs::path& directory) {
 
 RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
   std::error_code error;
-  const auto directory = std::find_if(options.files.begin(), options.files.end(),
-                                      [&](const std::string& file) { return fs::is_directory(file, error); });
+  const auto directory =
+      std::ranges::find_if(options.files, [&](const std::string& file) { return fs::is_directory(file, error); });
   if (directory == options.files.end()) return options;
   // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the stored files replace `options.files` below
   const std::string from = *directory;
@@ -145,7 +145,7 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
   options.files.clear();
   for (const std::string& name : names) options.files.push_back((fs::path{from} / name).string());
   std::vector<std::string> sets = document["set"].strings();
-  sets.insert(sets.end(), options.sets.begin(), options.sets.end());
+  sets.append_range(options.sets);
   options.sets = std::move(sets);
   take_seeds(document, options);
   options.focus = options.focus || document["focus"].text() == "true";
@@ -156,8 +156,7 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
                  << ", so the results may differ\n";
   const fs::path result = fs::path{from} / "result.json";
   const std::vector<JsonValue> runs = saved_results(result);
-  if (std::none_of(runs.begin(), runs.end(), [](const JsonValue& run) { return run["partial"].is_object(); }))
-    return options;
+  if (std::ranges::none_of(runs, [](const JsonValue& run) { return run["partial"].is_object(); })) return options;
   if (!options.repeats_stops) {
     terminal.err << say("run.partial-repeated", {{"directory", from}}) << "\n";
     return options;
@@ -165,7 +164,7 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
   options.stopped_result = result.string();
   const auto may_be_missing = [&](const std::string& variant) {
     const auto is_its_run = [&](const JsonValue& run) { return run["variant"].string() == variant; };
-    return names.size() > 1 || std::none_of(runs.begin(), runs.end(), is_its_run);
+    return names.size() > 1 || std::ranges::none_of(runs, is_its_run);
   };
   if (options.variants == document["variants"].strings()) std::erase_if(options.variants, may_be_missing);
   return options;
@@ -174,7 +173,7 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
 void repeat_stops(const fs::path& result, std::vector<ScenarioPtr>& variants) {
   const std::vector<JsonValue> runs = saved_results(result);
   for (ScenarioPtr& variant : std::exchange(variants, {})) {
-    const auto run = std::find_if(runs.begin(), runs.end(), [&](const JsonValue& saved) {
+    const auto run = std::ranges::find_if(runs, [&](const JsonValue& saved) {
       return saved["scenario"].string() == variant->name && saved["variant"].string() == variant->variant;
     });
     if (run == runs.end()) continue;

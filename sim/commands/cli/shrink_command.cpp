@@ -3,6 +3,8 @@
 #include <memory>
 #include <ostream>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/inspected_runs.hpp"
 #include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/commands/shrink/shrinker.hpp"
@@ -73,9 +75,8 @@ int shrink_command(const ShrinkOptions& options, const Terminal& terminal) {
   }
   if (passing == 0) throw UnknownExpectation{*unknown};
   const std::uint64_t first = input->variants.front()->seed;
-  const std::string tried = further_seeds == 0
-                                ? "seed " + std::to_string(first)
-                                : "seeds " + std::to_string(first) + ".." + std::to_string(first + further_seeds);
+  const std::string tried =
+      further_seeds == 0 ? "seed " + std::to_string(first) : fmt::format("seeds {}..{}", first, first + further_seeds);
   const std::string command = "kafkasim run " + shell_path(run.file) + variant_options({run.variant}) +
                               set_options(run.sets) + " --seeds 1..100";
   throw OutputError{say(run.of.empty() ? "shrink.no-failure" : "shrink.of.passes",

@@ -39,7 +39,7 @@ std::string caveat_of(const Scenario& scenario) {
 // Prints what `kafka-consumer-groups --describe` would have printed at that time.
 int describe_group(const WhyOptions& options, const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   const std::vector<std::string> known = group_names(scenario);
-  if (std::find(known.begin(), known.end(), options.group) == known.end())
+  if (!std::ranges::contains(known, options.group))
     return reject_state(terminal, say("state.no-such-group", {{"group", options.group}}) + hint(options.group, known));
   std::optional<DescribedGroup> group = group_at(scenario, at, options.group);
   if (!group) return reject_state(terminal, say("state.too-late", {{"time", options.at}}));
@@ -61,16 +61,14 @@ std::vector<Problem> problems_at(const ScenarioPtr& scenario, Instant at, const 
         const Finding& finding = findings_of(result, problem)[index];
         return finding.from <= at && at <= finding.to;
       };
-      const auto is_elsewhere = [&](const ProblemPart& part) {
-        return std::none_of(part.findings.begin(), part.findings.end(), applies);
-      };
-      if (std::all_of(problem.parts.begin(), problem.parts.end(), is_elsewhere)) continue;
+      const auto is_elsewhere = [&](const ProblemPart& part) { return std::ranges::none_of(part.findings, applies); };
+      if (std::ranges::all_of(problem.parts, is_elsewhere)) continue;
       if (!problem.is_sum) std::erase_if(problem.parts, is_elsewhere);
       problems.push_back(std::move(problem));
     }
     // A percentile describes the whole run. It says little about a time at which something else happens.
     const auto is_percentile = [](const Problem& problem) { return problem.kind == SymptomKind::latency; };
-    if (!std::all_of(problems.begin(), problems.end(), is_percentile)) std::erase_if(problems, is_percentile);
+    if (!std::ranges::all_of(problems, is_percentile)) std::erase_if(problems, is_percentile);
     return problems;
   } catch (const RunStopped& stopped) {
     if (stopped.reason() == StopReason::interrupt || stopped.reason() == StopReason::timeout) throw;
@@ -132,8 +130,8 @@ int state_command(const WhyOptions& options, const Terminal& terminal) {
   if (const Scenario& first = *runs->variants.front(); first.repeated_stop && *at > *first.duration)
     return reject_state(terminal, say("state.after-stop", {{"time", options.at}, {"stop", stop_time(first)}}));
   const std::vector<GroupSpec>& groups = runs->variants.front()->consumers;
-  const bool share = std::any_of(groups.begin(), groups.end(),
-                                 [&](const GroupSpec& group) { return group.share() && group.name == options.group; });
+  const bool share =
+      std::ranges::any_of(groups, [&](const GroupSpec& group) { return group.share() && group.name == options.group; });
   const auto show = options.group.empty() || share ? show_state : describe_group;
   return show(options, runs->variants.front(), kStart + *at, terminal);
 }

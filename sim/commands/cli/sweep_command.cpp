@@ -4,6 +4,8 @@
 #include <chrono>
 #include <ostream>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/output/table_output.hpp"
@@ -96,9 +98,10 @@ int dry_run(const SweepGrid& grid, const SweepOptions& options, const ShardId& s
   simulate_run(*grid.scenarios[cell], sweep.first_seed);
   const auto time = std::chrono::duration_cast<Duration>(std::chrono::steady_clock::now() - start);
   terminal.out << indented_paragraph(
-      "One run of " + sweep.cell_text(cell) + " took " + short_duration(time) + ". At that speed the sweep takes " +
-          short_duration(time * static_cast<std::int64_t>((missing + threads - 1) / threads)) + " on " +
-          counted(threads, "thread") + ".",
+      fmt::format("One run of {} took {}. At that speed the sweep takes {} on {}.", sweep.cell_text(cell),
+                  short_duration(time),
+                  short_duration(time * static_cast<std::int64_t>((missing + threads - 1) / threads)),
+                  counted(threads, "thread")),
       terminal.columns);
   return exit_code::holds;
 }
@@ -133,10 +136,10 @@ int run_grid(const SweepGrid& grid, const SweepOutput& output, const std::string
 void add_expectation(const std::string& selection, const std::vector<ScenarioPtr>& variants, SweepRequest& request) {
   if (!selection.empty()) request.expectation = boundary_expectation(selection, variants);
   const auto has_expectation = [&](const ScenarioPtr& variant) {
-    return std::any_of(variant->expect.begin(), variant->expect.end(),
-                       [&](const ExpectLine& line) { return selection.empty() || line.text == request.expectation; });
+    return std::ranges::any_of(
+        variant->expect, [&](const ExpectLine& line) { return selection.empty() || line.text == request.expectation; });
   };
-  if (std::all_of(variants.begin(), variants.end(), has_expectation)) return;
+  if (std::ranges::all_of(variants, has_expectation)) return;
   if (selection.empty())
     throw OutputError{"--boundary needs an expectation; add one to 'expect', or give it with --of"};
   request.sets.push_back("expect=[" + json_string(request.expectation) + "]");

@@ -25,6 +25,7 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/files/message_json.hpp"
 #include "sim/present/files/test_verdict.hpp"
 #include "sim/present/terminal/progress.hpp"
@@ -67,8 +68,7 @@ bool is_spared_variant(const Result& variant, const Symptom& symptom) {
     return value && value->amount == 0;
   }
   const std::vector<std::string> clients = clients_of(variant);
-  return std::find(clients.begin(), clients.end(), symptom.client) != clients.end() &&
-         amount(variant, symptom.kind, symptom.client) == 0 &&
+  return std::ranges::contains(clients, symptom.client) && amount(variant, symptom.kind, symptom.client) == 0 &&
          select(variant, {symptom.kind, symptom.client}).finding == nullptr;
 }
 
@@ -195,7 +195,7 @@ class WhyCommand {
     for (const Result& result : results_)
       for (std::size_t i = 0; i < result.expectations.size(); ++i)
         if (const std::string number = std::to_string(i + 1);
-            !result.expectations[i].holds && std::find(failed.begin(), failed.end(), number) == failed.end())
+            !result.expectations[i].holds && !std::ranges::contains(failed, number))
           failed.push_back(number);
     const WhySubject asked = read_subject(options_.subject).asked;
     if (asked.kind == SymptomKind::controller) return say("why.controller-works");
@@ -268,7 +268,7 @@ class WhyCommand {
     if (client_.empty()) return;
     const std::vector<std::string> known = clients_of(results_.front());
     const std::string plain = without_instance(client_);
-    if (std::find(known.begin(), known.end(), plain) == known.end())
+    if (!std::ranges::contains(known, plain))
       throw OutputError{"there is no producer or group '" + client_ + "'" + hint(client_, known)};
     for (const auto& [group, figures] : results_.front().delivery)
       if (group == plain) client_ = plain;
@@ -331,9 +331,7 @@ class WhyCommand {
     if (has_subject) other.note.set({"harm", other.subject});
     if (largest.finding == nullptr || (has_subject && severity_of(problem.kind) >= severity_of(explained.kind)))
       return other;
-    std::string causes;
-    for (const std::string& line : problem_details(problem)) causes += (causes.empty() ? "" : " ") + line;
-    other.note.set({"reasons", causes});
+    other.note.set({"reasons", joined(problem_details(problem), " ")});
     return other;
   }
 

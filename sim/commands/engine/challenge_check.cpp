@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include <fmt/format.h>
+
 #include "sim/commands/engine/challenge_json.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/record/replay/record_picture.hpp"
@@ -28,7 +30,7 @@ class ChallengeCheck {
     bool has_repair = false;
     for (const ScenarioPtr& variant : variants) {
       const auto is_its_repair = [&](const SettingText& repair) { return repair.name == variant->variant; };
-      if (std::none_of(first.challenge->repairs.begin(), first.challenge->repairs.end(), is_its_repair)) continue;
+      if (std::ranges::none_of(first.challenge->repairs, is_its_repair)) continue;
       const std::optional<Result> result = run(*variant);
       if (!result || !shows_harm || !result->holds()) continue;
       has_repair = true;
@@ -70,14 +72,12 @@ class ChallengeCheck {
     if (!result || pictures.empty()) {
       reject(variant, result && !size_watch.has_given_up()
                           ? "writes no record, so the picture is empty; give the producer a rate"
-                          : "is too large for the picture, which shows at most " +
-                                std::to_string(RecordPictures::kMaxRecords) + " records in " +
-                                std::to_string(RecordPictures::kMaxPartitions) +
-                                " partitions; lower the rate, the duration or the partitions");
+                          : fmt::format("is too large for the picture, which shows at most {} records in {} "
+                                        "partitions; lower the rate, the duration or the partitions",
+                                        RecordPictures::kMaxRecords, RecordPictures::kMaxPartitions));
       return std::nullopt;
     }
-    if (std::none_of(result->timeline.begin(), result->timeline.end(),
-                     [](const EntryResult& entry) { return entry.at.has_value(); })) {
+    if (std::ranges::none_of(result->timeline, [](const EntryResult& entry) { return entry.at.has_value(); })) {
       reject(variant, "runs no timeline entry, and the replay starts at the first one; keep a milder fault in it");
       return std::nullopt;
     }
@@ -101,9 +101,11 @@ class ChallengeCheck {
     const FigureValue before = challenge_figure(*variant.challenge, harm);
     const FigureValue after = challenge_figure(*variant.challenge, result);
     if (after.amount >= before.amount)
-      reject(variant, "meets challenge.goal, but the measure " + in_quotes(row_of(after.figure).label) + " goes from " +
-                          amount_text(before.figure, before.amount) + " to " + amount_text(after.figure, after.amount) +
-                          "; choose the measure that fits the goal");
+      reject(variant,
+             fmt::format(
+                 "meets challenge.goal, but the measure {} goes from {} to {}; choose the measure that fits the goal",
+                 in_quotes(row_of(after.figure).label), amount_text(before.figure, before.amount),
+                 amount_text(after.figure, after.amount)));
   }
 
   Diagnostics diagnostics_;

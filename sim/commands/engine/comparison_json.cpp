@@ -69,8 +69,7 @@ std::vector<std::string> judge_unread_by_lag(std::vector<FigureValue>& before, s
       return value.figure == figure && value.client == unread.after.client;
     };
     const auto is_lag = [&](const FigureValue& value) { return is_of_group(value, Figure::peak_lag); };
-    const auto lag_before = std::find_if(before.begin(), before.end(), is_lag),
-               lag_after = std::find_if(after.begin(), after.end(), is_lag);
+    const auto lag_before = std::ranges::find_if(before, is_lag), lag_after = std::ranges::find_if(after, is_lag);
     if (unread.after.figure != Figure::unread || lag_before == before.end() || lag_after == after.end()) continue;
     auto amounts = std::pair{lag_before->amount, lag_after->amount};
     if (!unread.is_worse()) std::swap(amounts.first, amounts.second);
@@ -100,7 +99,7 @@ std::vector<FigureChange> with_lag_for_unread(const FigureComparison& comparison
   std::vector<FigureChange> changes = comparison.changes;
   for (const std::string& group : groups) {
     const auto place_of = [&](Figure figure) {
-      return std::find_if(changes.begin(), changes.end(), [&](const FigureChange& change) {
+      return std::ranges::find_if(changes, [&](const FigureChange& change) {
         return change.after.figure == figure && change.after.client == group;
       });
     };
@@ -113,7 +112,7 @@ std::vector<FigureChange> with_lag_for_unread(const FigureComparison& comparison
   const auto is_about = [](Figure figure) {
     return [figure](const FigureChange& change) { return change.after.figure == figure; };
   };
-  const auto gap = std::find_if(changes.begin(), changes.end(), is_about(Figure::delivery_gap));
+  const auto gap = std::ranges::find_if(changes, is_about(Figure::delivery_gap));
   const auto lag = std::find_if(gap, changes.end(), is_about(Figure::peak_lag));
   if (lag != changes.end()) std::rotate(gap, lag, lag + 1);
   return changes;

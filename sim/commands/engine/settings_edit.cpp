@@ -67,7 +67,7 @@ std::string with_settings(const Scenario& scenario, const std::string& text, con
   std::vector<std::string> changes = sets_of_variant(original, sets, scenario.variant);
   if (scenario.seed != 1 || original.find("seed") != nullptr)
     changes.push_back("seed=" + std::to_string(scenario.seed));
-  changes.insert(changes.end(), edits.begin(), edits.end());
+  changes.append_range(edits);
 
   Node root = original;
   for (const std::string& change : changes) root = with_setting(root, variant_of_file(scenario.variant), change, scope);
@@ -82,7 +82,7 @@ std::string without_invalid_statements(const std::string& text, const std::vecto
   const Node root = parse_yaml("", text, ignored);
   // An error in a condition can have the place of its first character, or of a later one.
   const auto has_error = [&](const Place& begin, const Place& end) {
-    return std::any_of(findings.begin(), findings.end(), [&](const Diagnostic& finding) {
+    return std::ranges::any_of(findings, [&](const Diagnostic& finding) {
       const std::pair at{finding.place.line, finding.place.column};
       return finding.severity == Diagnostic::Severity::error && at >= std::pair{begin.line, begin.column} &&
              at < std::pair{end.line, end.column};

@@ -45,7 +45,7 @@ LineMap after_insertion_at(int inserted) {
 class ScenarioSource {
  public:
   explicit ScenarioSource(std::string text) : text_{std::move(text)} {
-    line_end_ = text_.find("\r\n") == std::string::npos ? "\n" : "\r\n";
+    line_end_ = !text_.contains("\r\n") ? "\n" : "\r\n";
     if (!text_.ends_with('\n')) text_ += line_end_;
     Diagnostics diagnostics;
     root_ = parse_yaml("", text_, diagnostics);
@@ -133,7 +133,7 @@ class ScenarioSource {
   // `node` is a list or the root. The comments and empty lines above the next key stay with that key.
   std::string appended_in_block(const Node& node, const std::string& item) const {
     const SourceLines lines = text_lines(text_);
-    int next = static_cast<int>(std::count(text_.begin(), text_.end(), '\n')) + 1;
+    int next = static_cast<int>(std::ranges::count(text_, '\n')) + 1;
     if (node.is_list()) next = next_key_line(root_, node.place.line, next);
     for (; next - 1 > node.place.line; --next) {
       const std::string_view above = lines.at(next - 2);
@@ -184,7 +184,7 @@ std::string with_updated_line_names(const std::string& original, std::string cha
   const std::vector<int> before = ScenarioSource{original}.entry_lines(), after = source.entry_lines();
   if (before == after || before.size() != after.size()) return changed;
   return source.renumbered([&](int line) {
-    const auto found = std::find(before.begin(), before.end(), line);
+    const auto found = std::ranges::find(before, line);
     return found == before.end() ? line : after[found - before.begin()];
   });
 }

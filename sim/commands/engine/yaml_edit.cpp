@@ -25,7 +25,7 @@ std::size_t closing_quote_offset(const std::string& text, std::size_t open) {
   return text.size();
 }
 
-bool is_one_of_characters(char c, std::string_view characters) { return characters.find(c) != std::string_view::npos; }
+bool is_one_of_characters(char c, std::string_view characters) { return characters.contains(c); }
 
 // The value in a form that is also valid inside brackets.
 std::string bracket_safe_text(const Node& node) {
@@ -109,7 +109,7 @@ class LayoutKeeper {
     if (has_same_values(before, after)) return old;
     const std::vector<Part> parts = parts_of(before, after);
     if (parts.empty()) {
-      if (!before.is_text() && old.find('#') != std::string::npos) return std::nullopt;
+      if (!before.is_text() && old.contains('#')) return std::nullopt;
       return bracket_safe_text(after);
     }
     std::string text = slice(span.begin, start_of(parts.front().place)), separator;
@@ -121,8 +121,7 @@ class LayoutKeeper {
       end = value->end;
       const std::size_t next = i + 1 < parts.size() ? start_of(parts[i + 1].place) : end;
       if (parts[i].after == nullptr) {
-        if (removed_ == RemovedLines::commented || (separator + slice(begin, next)).find('#') != std::string::npos)
-          return std::nullopt;
+        if (removed_ == RemovedLines::commented || (separator + slice(begin, next)).contains('#')) return std::nullopt;
         continue;
       }
       const std::optional<std::string> changed = changed_span(*parts[i].before, *parts[i].after, *value);
@@ -148,7 +147,7 @@ class LayoutKeeper {
 
   std::string removed_lines(int begin, int end) const {
     std::string text;
-    if (removed_ == RemovedLines::commented || lines(begin, end).find('#') != std::string::npos)
+    if (removed_ == RemovedLines::commented || lines(begin, end).contains('#'))
       for (int line = begin; line < end; ++line) text += "# " + lines(line, line + 1);
     return text;
   }
@@ -219,7 +218,7 @@ std::string with_values(std::string text, const Node& after, RemovedLines remove
   Diagnostics diagnostics;
   const Node before = parse_yaml("", text, diagnostics);
   if (has_same_values(before, after)) return text;
-  const std::string line_end = text.find("\r\n") == std::string::npos ? "\n" : "\r\n";
+  const std::string line_end = !text.contains("\r\n") ? "\n" : "\r\n";
   if (!text.ends_with('\n')) text += line_end;
   std::string changed = LayoutKeeper{text, line_end, removed}.text_of(before, after);
   if (!has_same_values(parse_yaml("", changed, diagnostics), after) || diagnostics.has_errors())

@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <tuple>
 
+#include <fmt/format.h>
+
 #include "sim/commands/exercise/attempt.hpp"
 #include "sim/commands/exercise/setting_notes.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -108,13 +110,13 @@ class ExerciseReader {
         diagnostics_.error(field.place, in_quotes(field.key) + " has no value; write one, or remove the key");
     };
     for (const Field& field : section_.fields) {
-      if (std::count(known.begin(), known.end(), field.key) == 0)
+      if (!std::ranges::contains(known, field.key))
         diagnostics_.error(field.place,
                            "unknown key " + in_quotes(field.key) + " under exercise" + hint(field.key, known));
       else
         require_value(field);
       if (field.key == "change" || field.key == "faults" || field.key == "notes" || field.key == "budget")
-        std::for_each(field.value.fields.begin(), field.value.fields.end(), require_value);
+        std::ranges::for_each(field.value.fields, require_value);
     }
     return !diagnostics_.has_errors();
   }
@@ -211,10 +213,11 @@ class ExerciseReader {
       return accepted_value(setting, written_value(start));
     } catch (const OutputError&) {
       for (const ExerciseSetting::Choice& choice : setting.choices)
-        if (choice.name.find("..") != std::string::npos && written_value(start).find("..") == std::string::npos)
+        if (choice.name.contains("..") && !written_value(start).contains(".."))
           throw OutputError{"a range has no brackets and no other values; write " + choice.name + " alone"};
-      throw OutputError{"the start value " + in_quotes(written_value(start)) + " is not among the values of " +
-                        setting.name + " (" + offered_values(setting) + "); offer it here, or change the scenario"};
+      throw OutputError{
+          fmt::format("the start value {} is not among the values of {} ({}); offer it here, or change the scenario",
+                      in_quotes(written_value(start)), setting.name, offered_values(setting))};
     }
   }
 
@@ -306,8 +309,9 @@ void try_choices(const Exercise& exercise, const Node& root, Diagnostics& diagno
       };
       if (const std::string reason = rejection(exercise.start);
           !reason.empty() && !rejection(exercise.solution).empty())
-        diagnostics.warning(setting.place, setting.name + "=" + value + " is invalid with the other settings of the " +
-                                               "start and of the solution: " + reason);
+        diagnostics.warning(setting.place,
+                            fmt::format("{}={} is invalid with the other settings of the start and of the solution: {}",
+                                        setting.name, value, reason));
     }
   }
 }
@@ -324,7 +328,7 @@ std::size_t Exercise::goal_of(const ExpectLine& line) const {
 
 bool is_exercise(const std::string& text) {
   Diagnostics ignored;
-  return text.find("exercise") != std::string::npos && parse_yaml("", text, ignored).find("exercise") != nullptr;
+  return text.contains("exercise") && parse_yaml("", text, ignored).find("exercise") != nullptr;
 }
 
 LoadedExercise read_exercise(const std::string& file, bool tries_choices) {

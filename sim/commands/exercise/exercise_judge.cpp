@@ -5,6 +5,8 @@
 #include <span>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/commands/exercise/attempt.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/record/result/warnings/entry_report.hpp"
@@ -150,7 +152,7 @@ std::vector<FaultRun> run_faults(const Exercise& exercise, const std::vector<Sce
     if (i % kExerciseSeeds == 0) failed_goals.clear();
     const std::size_t known = failed_goals.size();
     for (const FailedCondition& failure : runs[i].failures)
-      if (std::count(failed_goals.begin(), failed_goals.end(), failure.goal) == 0) failed_goals.push_back(failure.goal);
+      if (!std::ranges::contains(failed_goals, failure.goal)) failed_goals.push_back(failure.goal);
     if (failed_goals.size() > known && !runs[i].is_explained) repeated.push_back(i);
   }
   host.for_each(repeated.size(), [&](std::size_t i) { run(repeated[i], true); });
@@ -160,7 +162,7 @@ std::vector<FaultRun> run_faults(const Exercise& exercise, const std::vector<Sce
 }  // namespace
 
 bool ExerciseVerdict::is_solved() const {
-  return is_within_budget && std::all_of(goals.begin(), goals.end(), [](const GoalRow& goal) { return goal.holds(); });
+  return is_within_budget && std::ranges::all_of(goals, [](const GoalRow& goal) { return goal.holds(); });
 }
 
 ExerciseVerdict judge_attempt(const Exercise& exercise, const Attempt& attempt, const JudgeHost& host) {
@@ -171,7 +173,7 @@ ExerciseVerdict judge_attempt(const Exercise& exercise, const Attempt& attempt, 
   for (const Exercise::Goal& goal : exercise.goals) {
     GoalRow& row = verdict.goals.emplace_back(GoalRow{goal.label, {}});
     for (const Exercise::Fault& fault : exercise.faults)
-      row.cells.push_back({std::count(goal.faults.begin(), goal.faults.end(), fault.name) > 0});
+      row.cells.push_back({std::ranges::contains(goal.faults, fault.name)});
   }
   verdict.goals.push_back({"The checks inside the fault's timeline hold", std::vector<GoalCell>(variants.size())});
   const std::vector<FaultRun> runs = run_faults(exercise, variants, host);
@@ -204,11 +206,11 @@ std::vector<ShownWarning> try_exercise(const Exercise& exercise, const JudgeHost
       if (problems[fault].empty()) remove_warnings_of_prevented_entries(*variants[fault], seeds);
       for (const FaultRun& run : seeds)
         if (problems[fault].empty() && !run.failures.empty())
-          problems[fault] = "With seed " + std::to_string(&run - seeds.data() + 1) + ", " +
-                            run.failures.front().condition + " is false. " + run.failures.front().measured;
+          problems[fault] = fmt::format("With seed {}, {} is false. {}", &run - seeds.data() + 1,
+                                        run.failures.front().condition, run.failures.front().measured);
     }
     for (const ShownWarning& warning : warnings_of(variants, runs))
-      if (std::none_of(warnings.begin(), warnings.end(), [&](const auto& known) { return known.text == warning.text; }))
+      if (std::ranges::none_of(warnings, [&](const auto& known) { return known.text == warning.text; }))
         warnings.push_back({warning.place, (is_solution ? "with the solution, " : "") + warning.text});
     for (std::size_t fault = 0; is_solution && fault < variants.size(); ++fault)
       if (!problems[fault].empty())

@@ -116,7 +116,7 @@ SettingNote setting_note(const SettingOwner& owner, const std::string& path) {
     return {std::string{setting_doc(setting->section, setting->setting)}, ""};
   for (const Option& option : option_table()) {
     std::string dotted{option.path};
-    std::replace(dotted.begin(), dotted.end(), '/', '.');
+    std::ranges::replace(dotted, '/', '.');
     if (dotted == path || dotted == section + ".*." + name)
       return {std::string{option.doc} + " This is a key of kafkasim's scenarios.", ""};
   }

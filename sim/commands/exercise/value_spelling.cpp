@@ -49,7 +49,7 @@ std::string comparable_node(const std::string& path, const Node& node) {
   parts.reserve(node.fields.size() + node.items.size());
   for (const Field& field : node.fields)
     parts.push_back(field.key + ": (" + comparable_node(path + "." + field.key, field.value) + ")");
-  std::sort(parts.begin(), parts.end());
+  std::ranges::sort(parts);
   for (const Node& item : node.items)
     parts.push_back(item.is_text() ? comparable_node(path, item) : "(" + comparable_node(path, item) + ")");
   return parts.empty() ? yaml_text(node, YamlStyle::one_line) : joined(parts);

@@ -137,7 +137,7 @@ class RoundObserver : public EventObserver {
     const core::GroupCoordinator* coordinator = view.coordinator(group_);
     if (coordinator == nullptr) return false;
     const auto& offsets = coordinator->committed(view.current_id(group_));
-    return std::all_of(round_.inputs.begin(), round_.inputs.end(), [&](const auto& input) {
+    return std::ranges::all_of(round_.inputs, [&](const auto& input) {
       const auto known = offsets.find(input.first);
       return known != offsets.end() && known->second.offset.known() &&
              known->second.offset.value() >= input.second.second;
@@ -190,8 +190,8 @@ class ParticipantCollector {
     const PartitionRegistration* registration = view_.metadata().partition(tp);
     const Host* host = registration == nullptr ? nullptr : view_.broker_host(registration->leader);
     if (host == nullptr) return;
-    auto it = std::find_if(participants_.begin(), participants_.end(),
-                           [&](const RoundParticipant& participant) { return participant.host == host->index; });
+    auto it = std::ranges::find_if(
+        participants_, [&](const RoundParticipant& participant) { return participant.host == host->index; });
     if (it == participants_.end()) it = participants_.insert(participants_.end(), {host->index, host->name, {}});
     it->roles.push_back(std::move(role));
   }

@@ -24,7 +24,7 @@ constexpr std::string_view kRemovedKeys[] = {"about", "variants", "expect", "sho
 constexpr std::string_view kPassiveVerbs[] = {"wait", "expect", "note"};
 
 bool injects_fault(const Node& entry) {
-  return std::any_of(entry.fields.begin(), entry.fields.end(), [](const Field& field) {
+  return std::ranges::any_of(entry.fields, [](const Field& field) {
     const VerbReader* reader = find_verb(field.key);
     return reader != nullptr && reader->verb->fault;
   });
@@ -40,7 +40,7 @@ bool remove_faults(Node& root) {
   Node* timeline = root.find("timeline");
   if (timeline == nullptr) return false;
   std::vector<Node>& entries = timeline->items;
-  const auto first = std::find_if(entries.begin(), entries.end(), injects_fault);
+  const auto first = std::ranges::find_if(entries, injects_fault);
   const bool has_fault = first != entries.end();
   entries.erase(first, entries.end());
   std::erase_if(entries, [](const Node& entry) { return entry.find_field("expect") != nullptr; });

@@ -59,8 +59,8 @@ void try_covered_record(const CrashScenario& file, const Scenario& scenario, con
   spec.held = covered->held;
   Simulation run{file.with(spec)};
   const ProcessingOutcome outcome = run_to_outcome(run, found.worker);
-  const auto later = std::find_if(found.crashes.begin(), found.crashes.end(),
-                                  [&](const CrashResult& other) { return other.point.at > covered->crash; });
+  const auto later =
+      std::ranges::find_if(found.crashes, [&](const CrashResult& other) { return other.point.at > covered->crash; });
   found.crashes.insert(
       later, {{0, covered->crash, 0, WorkPhase::covered}, spec, outcome, !outcome.worse_than(found.baseline).empty()});
 }
@@ -120,7 +120,7 @@ void add_examples(const CrashScenario& file, Exploration& found) {
 
 std::size_t Exploration::harmful_count() const {
   return static_cast<std::size_t>(
-      std::count_if(crashes.begin(), crashes.end(), [](const CrashResult& crash) { return crash.harmful; }));
+      std::ranges::count_if(crashes, [](const CrashResult& crash) { return crash.harmful; }));
 }
 
 std::string Exploration::scenario_text(const CrashScenario& file, const CrashResult& crash) const {
@@ -130,7 +130,7 @@ std::string Exploration::scenario_text(const CrashScenario& file, const CrashRes
     expect.push_back(count_expectation(figure, worker, crash.outcome.count_of(figure, worker)));
   for (const RecordHarm& harm : crash.outcome.worse_than(baseline))
     if (const std::string line = count_expectation(harm.figure, harm.client, harm.count);
-        std::count(expect.begin(), expect.end(), line) == 0)
+        !std::ranges::contains(expect, line))
       expect.push_back(line);
   const std::string name = say("explore.crash", {{"process", crash.spec.target}, {"phase", phase(crash.point.phase)}});
   return file.text(crash.spec, name, expect);

@@ -106,8 +106,8 @@ class Writer {
     const std::size_t harmful = found_.harmful_count();
     const std::string name = printable_line(found_.variant.empty() ? found_.worker : found_.variant);
     text_ += style_(Colour::bold, say("explore.heading", {{"name", name}, {"mode", mode_of(found_)}})) + "\n";
-    const bool reorders = std::any_of(found_.examples.begin(), found_.examples.end(),
-                                      [](const ExampleCrash& crash) { return crash.kind == SymptomKind::reordered; });
+    const bool reorders = std::ranges::any_of(
+        found_.examples, [](const ExampleCrash& crash) { return crash.kind == SymptomKind::reordered; });
     const char* const unsafe = reorders ? "explore.unsafe-order" : "explore.unsafe";
     const Message verdict{harmful == 0 ? "explore.safe" : unsafe,
                           {{"harmful", harmful}, {"count", found_.crashes.size()}}};

@@ -27,7 +27,7 @@ std::vector<CrashPoint> points_of_member(const CrashPoints& path) {
     for (std::size_t i = 0; i < count; ++i)
       chosen.push_back(points[i == 0 ? 0 : i * (points.size() - 1) / (count - 1)]);
   }
-  std::sort(chosen.begin(), chosen.end(), [](const CrashPoint& a, const CrashPoint& b) { return a.event < b.event; });
+  std::ranges::sort(chosen, [](const CrashPoint& a, const CrashPoint& b) { return a.event < b.event; });
   return chosen;
 }
 

@@ -1,6 +1,9 @@
 #include "sim/commands/judge/failure_cause.hpp"
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
+
+#include <fmt/format.h>
+
 #include "sim/commands/judge/measured_text.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -20,7 +23,7 @@ constexpr std::pair<std::string_view, ClauseType> kCountedEvents[] = {
 bool names_subject(const Message& message, const std::string& subject) {
   if (subject.empty()) return true;
   for (const char* key : {"group", "partition", "partitions"})
-    if (const MessageArgument* argument = message.find(key)) return has_element(argument->names, subject);
+    if (const MessageArgument* argument = message.find(key)) return std::ranges::contains(argument->names, subject);
   return false;
 }
 
@@ -64,9 +67,9 @@ std::string time_lag_cause(const Scenario& scenario, const Result& result, const
   if (!processed || *processed >= limit || result.has_fault || !result.pending.empty()) return "";
   for (const GroupSpec& spec : scenario.consumers)
     if (spec.name == group && spec.prototype.commit == CommitMode::automatic)
-      return "Group " + group + " processed each record within " + short_duration(*processed) +
-             ", but it commits only every " + short_duration(spec.prototype.config.auto_commit_interval) +
-             " (auto.commit.interval.ms).";
+      return fmt::format(
+          "Group {} processed each record within {}, but it commits only every {} (auto.commit.interval.ms).", group,
+          short_duration(*processed), short_duration(spec.prototype.config.auto_commit_interval));
   return "";
 }
 
@@ -79,8 +82,8 @@ std::string failure_cause(const Scenario& scenario, const Result& result, std::s
   if (!parsed) return symptom_cause(result, symptom);
   const Expression& metric = first_metric(parsed->comparison.left);
   if (const StoryLine* line = first_counted_event(result, metric))
-    return "At " + short_duration(line->at - kStart) + ", " + line->message().text() + "." +
-           (line->reason() ? " " + reason_sentences({line->reason()}) : "");
+    return fmt::format("At {}, {}.{}", short_duration(line->at - kStart), line->message().text(),
+                       line->reason() ? " " + reason_sentences({line->reason()}) : "");
   if (metric.text != "committed_time_lag") return symptom_cause(result, symptom);
   const Value& limit = parsed->comparison.right.value;
   if (symptom.expects_more || limit.kind != Value::Kind::duration) return "";

@@ -92,14 +92,14 @@ FaultRun run_fault(const Scenario& variant, std::uint64_t seed, const JudgedGoal
 }
 
 void GoalCell::add(const FaultRun& run, std::size_t goal) {
-  const auto failure = std::find_if(run.failures.begin(), run.failures.end(),
-                                    [&](const FailedCondition& failed) { return failed.goal == goal; });
+  const auto failure =
+      std::ranges::find_if(run.failures, [&](const FailedCondition& failed) { return failed.goal == goal; });
   if (failure != run.failures.end() && failed_seeds++ == 0)
     *this = {true, 1, run.seed, failure->measured, failure->cause};
 }
 
 bool GoalRow::holds() const {
-  return std::all_of(cells.begin(), cells.end(), [](const GoalCell& cell) { return cell.failed_seeds == 0; });
+  return std::ranges::all_of(cells, [](const GoalCell& cell) { return cell.failed_seeds == 0; });
 }
 
 }  // namespace kafkasim::sim

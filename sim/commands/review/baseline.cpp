@@ -6,6 +6,8 @@
 #include <functional>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "sim/commands/judge/measured_text.hpp"
 #include "sim/commands/review/goal_conditions.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -28,8 +30,7 @@ bool is_rare(const RecordSelection& selection, std::int64_t records) {
 }
 
 bool judges_order(const Design& design) {
-  return std::any_of(design.goals.begin(), design.goals.end(),
-                     [](const ReviewGoal& goal) { return goal.kind == ReviewGoal::Kind::order; });
+  return std::ranges::any_of(design.goals, [](const ReviewGoal& goal) { return goal.kind == ReviewGoal::Kind::order; });
 }
 
 // What the run has not shown although the design has it, or "".
@@ -61,9 +62,9 @@ void note_empty_topics(const Design& design, const Baseline& baseline, ReviewedR
     if (!written.contains(topic.name) && !topic.preload && !topic.name.starts_with("__"))
       (for_failures.contains(topic.name) ? spare : idle).push_back(topic.name);
   if (!idle.empty())
-    run.note_untested("no client writes to " + topics_phrase(idle) + ", so no fault affects " +
-                      (idle.size() == 1 ? "it" : "them") + "; add a producer, or remove " +
-                      (idle.size() == 1 ? "the topic" : "the topics"));
+    run.note_untested(fmt::format("no client writes to {}, so no fault affects {}; add a producer, or remove {}",
+                                  topics_phrase(idle), idle.size() == 1 ? "it" : "them",
+                                  idle.size() == 1 ? "the topic" : "the topics"));
   if (!spare.empty())
     run.note_assumption("No failed record reaches " + topics_phrase(spare) + ", so no row tests " +
                         (spare.size() == 1 ? "that topic." : "those topics."));
@@ -78,7 +79,7 @@ bool is_clearly_more(std::int64_t amount, std::int64_t usual, double factor) {
 
 bool has_added_to(const std::string& condition, const ReviewedRun& usual, double factor, const ReviewedRun& run) {
   const std::vector<Expression> metrics = metrics_of_condition(scalar_node(condition));
-  return std::any_of(metrics.begin(), metrics.end(), [&](const Expression& metric) {
+  return std::ranges::any_of(metrics, [&](const Expression& metric) {
     const FigureRow* row = figure_of_call(metric);
     if (row == nullptr) return true;
     const std::string client = metric_subject(metric);
@@ -118,8 +119,7 @@ std::optional<Instant> end_for_rare_records(const Design& design, const Baseline
 ReviewedRun judge_baseline(const Design& design, const Baseline& baseline) {
   ReviewedRun run = baseline.run;
   if (!run.was_run) return run;
-  const auto recovery =
-      std::find_if(design.goals.begin(), design.goals.end(), std::mem_fn(&ReviewGoal::is_about_recovery));
+  const auto recovery = std::ranges::find_if(design.goals, std::mem_fn(&ReviewGoal::is_about_recovery));
   for (const std::string& client : overloaded_clients(baseline)) {
     for (const FigureValue& age : baseline.run.outcome.figures)
       if (age.figure == Figure::peak_age && age.client == client)
@@ -148,8 +148,8 @@ void remove_usual_harms(const ReviewedRun& usual, double factor, ReviewedRun& ru
     const auto is_same = [&](const FailedCondition& known) {
       return known.goal == failure.goal && known.condition == failure.condition;
     };
-    return std::any_of(usual.outcome.failures.begin(), usual.outcome.failures.end(), is_same) &&
-           is_about_records(scalar_node(failure.condition)) && !has_added_to(failure.condition, usual, factor, run);
+    return std::ranges::any_of(usual.outcome.failures, is_same) && is_about_records(scalar_node(failure.condition)) &&
+           !has_added_to(failure.condition, usual, factor, run);
   });
 }
 

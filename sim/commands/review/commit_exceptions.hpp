@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <ranges>
 #include <set>
 #include <string>
 #include <vector>
@@ -20,7 +21,7 @@ class CommitExceptions final : public EventObserver {
   /// It is null if no group of the design needs it.
   EventObserver* observer() { return open_keys_.empty() ? nullptr : this; }
   /// Such as "consumers.billing.on.commit.error".
-  std::vector<std::string> keys() const { return {thrown_.begin(), thrown_.end()}; }
+  std::vector<std::string> keys() const { return {std::from_range, thrown_}; }
 
   bool watches(std::size_t /*note_kind*/) const override { return false; }
   void executing(const World& /*world*/, std::uint64_t /*number*/, const Event& /*event*/) override {}

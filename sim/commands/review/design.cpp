@@ -53,7 +53,7 @@ void require_traffic(const Scenario& scenario) {
                       (scenario.senders.empty() ? "consumer " + scenario.receivers.front().name
                                                 : "producer " + without_instance(scenario.senders.front().name)) +
                       " uses a queue or a direct call; remove such clients, or use kafkasim run with a timeline"};
-  if (std::any_of(scenario.producers.begin(), scenario.producers.end(), has_own_rate)) return;
+  if (std::ranges::any_of(scenario.producers, has_own_rate)) return;
   const bool has_producer = !scenario.producers.empty() && scenario.producers.front().member.empty();
   const std::string name = has_producer ? scenario.producers.front().name : "";
   const std::string topic = scenario.topics.empty() ? "orders" : scenario.topics.front().name;
@@ -72,7 +72,7 @@ Design read_design(const ReviewSource& source, const ScenarioPtr& variant, Diagn
   for (const char* key : {"timeline", "expect", "show", "ask", "about", "plots", "challenge", "exercise"})
     design.steady_sets.push_back(std::string{key} + "=null");
   design.steady_sets.emplace_back("start=running");
-  design.steady_sets.insert(design.steady_sets.end(), design.traffic.sets.begin(), design.traffic.sets.end());
+  design.steady_sets.append_range(design.traffic.sets);
   set_times(design);
   design.cycle = std::max<std::uint64_t>(design.writers.of_topics.size(), kMinSeeds);
   design.seeds = std::min(design.cycle, kMaxSeeds);

@@ -82,7 +82,7 @@ Node recovery_limits(const Design& design, const Baseline& baseline) {
   Node limits;
   for (const FigureValue& age : baseline.run.outcome.figures) {
     if (age.figure != Figure::peak_age) continue;
-    const bool has_normal_age = std::count(overloaded.begin(), overloaded.end(), age.client) == 0;
+    const bool has_normal_age = !std::ranges::contains(overloaded, age.client);
     const Duration twice = has_normal_age ? (Duration{age.amount} * 2 + 1ms - 1ns) / 1ms * 1ms : Duration{};
     set_field(limits, age.client, seconds_node(std::max(kLeastAgeLimit, twice)));
   }

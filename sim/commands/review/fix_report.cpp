@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/output/review_cells.hpp"
 #include "sim/commands/review/record_harms.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/run/figures/figure_comparison.hpp"
 
 namespace kafkasim::sim {
@@ -29,20 +32,20 @@ std::string costs_in_row(const ReviewFault& fault, const std::vector<ReviewedRun
   std::vector<Figure> figures;
   for (const ReviewedRun& run : after)
     if (const ReviewedHarm* harm = worst_harm(run.harms))
-      if (std::count(figures.begin(), figures.end(), harm->value.figure) == 0) figures.push_back(harm->value.figure);
+      if (!std::ranges::contains(figures, harm->value.figure)) figures.push_back(harm->value.figure);
   if (has_fault)
     figures.insert(figures.end(), {Figure::outage, Figure::pause, Figure::recovery});
   else
     figures.insert(figures.end(), {Figure::p99_latency, Figure::p99_time_to_processed});
-  std::string text;
+  std::vector<std::string> steps;
   for (const Figure figure : figures) {
     const FigureRow& row = row_of(figure);
     const std::int64_t from = highest_amount(before, figure), to = highest_amount(after, figure);
     const bool is_dash = has_fault && row.is_time() && Duration{to} < 1s;
     if (!is_dash && is_clearly_worse(row.why.value_or(SymptomKind::lost), row.is_time(), from, to))
-      text += (text.empty() ? "" : "; ") + figure_step(figure, from, to);
+      steps.push_back(figure_step(figure, from, to));
   }
-  return text;
+  return joined(steps, "; ");
 }
 
 std::string fix_heading(const Review& after, const ReviewFix& fix) {
@@ -51,13 +54,14 @@ std::string fix_heading(const Review& after, const ReviewFix& fix) {
            : fix.verdict != RowVerdict::passed ? "No goal fails, but the review has not tested everything."
                                                : "No goal fails, so the design needs no change.";
   const std::string subject = fix.changes.size() == 1 ? "This change meets " : "These changes meet ";
-  const std::string seeds = "the seeds " + std::to_string(fix.seeds.first) + " to " + std::to_string(fix.seeds.second);
+  const std::string seeds = fmt::format("the seeds {} to {}", fix.seeds.first, fix.seeds.second);
   if (fix.verdict == RowVerdict::failed) return subject + "only a part of the goals, with " + seeds + ":";
   const std::vector<ReviewRow>& rows = after.designs.front().rows;
   const auto faults = std::count_if(rows.begin() + 1, rows.end(),
                                     [](const ReviewRow& row) { return row.verdict() == RowVerdict::passed; });
-  return subject + "all goals in " + (fix.verdict == RowVerdict::passed && faults > 1 ? "all " : "") +
-         counted_faults(static_cast<std::size_t>(faults)) + ", with " + seeds + ":";
+  return fmt::format("{}all goals in {}{}, with {}:", subject,
+                     fix.verdict == RowVerdict::passed && faults > 1 ? "all " : "",
+                     counted_faults(static_cast<std::size_t>(faults)), seeds);
 }
 
 }  // namespace
@@ -102,8 +106,8 @@ void judge_fix(const Review& before, Review& after, ReviewFix& fix) {
     for (std::size_t fault = 0; fault < row.cells.size(); ++fault)
       if (const GoalCell& cell = row.cells[fault]; cell.failed_seeds > 0)
         fix.unmet.push_back({design.faults[fault].name, design.goals[goal].name,
-                             row.label + " (fault " + design.faults[fault].name + ", seed " +
-                                 std::to_string(cell.seed) + "): " + cell.measured});
+                             fmt::format("{} (fault {}, seed {}): {}", row.label, design.faults[fault].name, cell.seed,
+                                         cell.measured)});
   }
   if (fix.changes.empty()) return;
   fix.not_tested = omission_notes(after, RowVerdict::not_tested);

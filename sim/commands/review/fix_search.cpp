@@ -5,6 +5,8 @@
 #include <set>
 #include <tuple>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/fix_candidates.hpp"
 #include "sim/commands/review/record_harms.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
@@ -76,9 +78,10 @@ class FixSearch {
     fix_.seeds = changes_.empty() ? first_seeds_ : seeds_;
     fix_.sets = sets_with(changes_);
     if (!changes_.empty() && further_seeds() < kFurtherSeeds && !slow_rows().empty())
-      fix_.remarks.push_back("The design has many batches, so the slow recoveries had " +
-                             std::to_string(further_seeds()) + " instead of " + std::to_string(kFurtherSeeds) +
-                             " further seeds. Use --seeds to test more.");
+      fix_.remarks.push_back(
+          fmt::format("The design has many batches, so the slow recoveries had {} instead of {} further seeds. Use "
+                      "--seeds to test more.",
+                      further_seeds(), kFurtherSeeds));
     for (const std::string& set : changes_) {
       const ConfigChange& change = candidates_[set];
       std::string warnings;
@@ -159,7 +162,7 @@ class FixSearch {
   static std::vector<RunId> runs_of(const std::set<GoalFailure>& failures) {
     std::vector<RunId> ids;
     for (const GoalFailure& failure : failures)
-      if (std::count(ids.begin(), ids.end(), failure.id) == 0) ids.push_back(failure.id);
+      if (!std::ranges::contains(ids, failure.id)) ids.push_back(failure.id);
     return ids;
   }
 
@@ -192,8 +195,7 @@ class FixSearch {
   bool are_changes_confirmed() {
     const auto of_failed_rows = [&](std::vector<RunId> ids) {
       std::erase_if(ids, [&](RunId id) {
-        return std::none_of(seen_.begin(), seen_.end(),
-                            [&](const GoalFailure& failure) { return failure.id.fault == id.fault; });
+        return std::ranges::none_of(seen_, [&](const GoalFailure& failure) { return failure.id.fault == id.fault; });
       });
       return ids;
     };
@@ -242,7 +244,7 @@ class FixSearch {
       for (std::size_t goal = 0; goal < design_.goals.size(); ++goal)
         if (fails(changes_, id, goal) && !is_given_up(id.fault, goal) && found.insert({id.fault, goal}).second)
           open_.insert({goal, id});
-    seen_.insert(open_.begin(), open_.end());
+    seen_.insert_range(open_);
     return !open_.empty();
   }
 
@@ -329,8 +331,7 @@ class FixSearch {
       return std::tuple{option.left.count, -option.gain * (change.prerequisite.empty() ? 2 : 1),
                         change.priority == ChangePriority::last, option.left.amount, change.priority};
     };
-    std::stable_sort(options.begin(), options.end(),
-                     [&](const Option& a, const Option& b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(options, [&](const Option& a, const Option& b) { return rank(a) < rank(b); });
   }
 
   // Some changes help only together, such as two timeouts that delay the same records. This takes all candidates that
@@ -342,7 +343,7 @@ class FixSearch {
       ChangeList more = changes;
       for (const std::string& set : {option.change->prerequisite, option.change->set}) {
         const auto has_key = [&](const std::string& own) { return own == set || replaces_set(design_.tree, set, own); };
-        if (!set.empty() && std::none_of(more.begin(), more.end(), has_key)) more.push_back(set);
+        if (!set.empty() && std::ranges::none_of(more, has_key)) more.push_back(set);
       }
       if (trial(more) != nullptr) changes = std::move(more);
     }
@@ -356,7 +357,7 @@ class FixSearch {
 
   void take_step(const ChangeList& changes, RunId reason) {
     for (const std::string& set : changes)
-      if (std::count(changes_.begin(), changes_.end(), set) == 0) reasons_[set] = reason;
+      if (!std::ranges::contains(changes_, set)) reasons_[set] = reason;
     steps_.insert({changes_, changes});
     changes_ = changes;
   }
@@ -374,7 +375,7 @@ class FixSearch {
       if (weakens_guarantees && reopened_.contains({failure.id.fault, failure.goal}) && add_all_changes(tried, failure))
         return true;
       for (Option& option : options_of(candidates[list], failure)) tried.push_back(std::move(option));
-      std::copy_if(tried.begin(), tried.end(), std::back_inserter(options), [&](const Option& option) {
+      std::ranges::copy_if(tried, std::back_inserter(options), [&](const Option& option) {
         const Shortfall& left = option.left;
         const bool is_less = left.amount < now.amount - now.amount / 20;
         return left.count == 0 || (is_less && (list > 0 ? left.count <= now.count : left.count < now.count));

@@ -67,12 +67,12 @@ const FigureRow* figure_of_call(const Expression& metric) { return figure_of_met
 
 bool is_about_records(const Node& condition) {
   const std::vector<Expression> metrics = metrics_of_condition(condition);
-  return !metrics.empty() && std::all_of(metrics.begin(), metrics.end(), counts_records);
+  return !metrics.empty() && std::ranges::all_of(metrics, counts_records);
 }
 
 bool needs_recovery_time(const Node& condition) {
   const std::vector<Expression> metrics = metrics_of_condition(condition);
-  return std::any_of(metrics.begin(), metrics.end(), [](const Expression& metric) {
+  return std::ranges::any_of(metrics, [](const Expression& metric) {
     return measures(metric, Figure::recovery) || measures(metric, Figure::step_recovery);
   });
 }
@@ -82,7 +82,7 @@ Node for_each_step(Node condition) {
   for (Node& item : condition.items) item = for_each_step(std::move(item));
   if (!condition.is_text()) return condition;
   std::vector<Expression> metrics = metrics_of_condition(condition);
-  std::sort(metrics.begin(), metrics.end(), [](const auto& a, const auto& b) { return a.column > b.column; });
+  std::ranges::sort(metrics, [](const auto& a, const auto& b) { return a.column > b.column; });
   for (const Expression& metric : metrics)
     if (measures(metric, Figure::recovery))
       condition.text.replace(metric.column, metric.text.size(), id_of(Figure::step_recovery));

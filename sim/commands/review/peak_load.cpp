@@ -34,8 +34,8 @@ double rate_in(const LoadStep& step, double time) {
 // The part of the profile in this span, which has no border of a step inside.
 LoadStep part_of(const LoadProfile& profile, TimeSpan span) {
   const double middle = (span.begin + span.end) / 2;
-  const auto step = std::partition_point(profile.begin(), profile.end(),
-                                         [&](const LoadStep& earlier) { return earlier.end <= middle; });
+  const auto step =
+      std::ranges::partition_point(profile, [&](const LoadStep& earlier) { return earlier.end <= middle; });
   if (step == profile.end() || step->begin > middle) return {span.begin, span.end, 0, 0};
   return {span.begin, span.end, rate_in(*step, span.begin), rate_in(*step, span.end)};
 }
@@ -91,8 +91,7 @@ double records_in(const LoadProfile& profile) {
 double top_of(const LoadStep& step) { return std::max(step.from, step.to); }
 
 const LoadStep& highest_step(const LoadProfile& profile) {
-  return *std::max_element(profile.begin(), profile.end(),
-                           [](const LoadStep& a, const LoadStep& b) { return top_of(a) < top_of(b); });
+  return *std::ranges::max_element(profile, [](const LoadStep& a, const LoadStep& b) { return top_of(a) < top_of(b); });
 }
 
 double mean_rate(const LoadProfile& profile) {
@@ -108,8 +107,7 @@ TimeSpan lasting_peak(const LoadProfile& sum) {
   for (int i = 0; i < kHalvings; ++i) {
     const double level = (low + high) / 2;
     const std::vector<TimeSpan> spans = spans_at_least(sum, level, 0);
-    const auto lasting =
-        std::find_if(spans.begin(), spans.end(), [&](TimeSpan span) { return span.length() >= needed; });
+    const auto lasting = std::ranges::find_if(spans, [&](TimeSpan span) { return span.length() >= needed; });
     (lasting == spans.end() ? high : low) = level;
     if (lasting != spans.end()) best = *lasting;
   }
@@ -120,8 +118,8 @@ TimeSpan lasting_peak(const LoadProfile& sum) {
 std::vector<double> lasting_rates(std::span<const LoadProfile> profiles, const LoadProfile& sum) {
   const LoadProfile peak = clipped(sum, lasting_peak(sum));
   const auto bottom_of = [](const LoadStep& step) { return std::min(step.from, step.to); };
-  const auto lowest = std::min_element(
-      peak.begin(), peak.end(), [&](const LoadStep& a, const LoadStep& b) { return bottom_of(a) < bottom_of(b); });
+  const auto lowest =
+      std::ranges::min_element(peak, [&](const LoadStep& a, const LoadStep& b) { return bottom_of(a) < bottom_of(b); });
   const bool has_level = lowest != peak.end() && bottom_of(*lowest) >= kLowestRate * top_of(highest_step(sum));
   std::vector<double> rates;
   for (const LoadProfile& profile : profiles) {
@@ -188,7 +186,7 @@ PeakLoad peak_load(std::span<const LoadProfile> profiles, const std::set<std::se
     }
     for (const TimeSpan span : own.empty() ? std::vector<TimeSpan>{} : worst_bursts(sum_of(own), level)) {
       const auto covers = [&](TimeSpan known) { return known.begin <= span.begin && span.end <= known.end; };
-      if (std::none_of(spans.begin(), spans.end(), covers)) spans.push_back(span);
+      if (std::ranges::none_of(spans, covers)) spans.push_back(span);
     }
   }
   for (const TimeSpan span : spans) {

@@ -1,6 +1,7 @@
 #include "sim/commands/review/record_flow.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "sim/common/text/number_format.hpp"
@@ -43,7 +44,7 @@ bool has_own_rate(const ProducerSpec& producer) {
 }
 
 std::set<std::string> topics_read_by(const GroupSpec& group) {
-  std::set<std::string> topics{group.topics.begin(), group.topics.end()};
+  std::set<std::string> topics{std::from_range, group.topics};
   for (const AssignedPartition& assigned : group.assign) topics.insert(assigned.topic);
   for (const RetryTopic& retry : group.prototype.failure.retry_topics) topics.insert(retry.topic);
   return topics;
@@ -60,7 +61,7 @@ std::set<std::string> failure_topics_of(const GroupSpec& group) {
 
 std::set<std::string> topics_written_by(const GroupSpec& group) {
   std::set<std::string> topics;
-  if (std::any_of(group.members.begin(), group.members.end(), has_failing_records)) topics = failure_topics_of(group);
+  if (std::ranges::any_of(group.members, has_failing_records)) topics = failure_topics_of(group);
   for (const MemberSpec& member : group.members) {
     if (member.pipeline.on()) topics.insert(member.pipeline.to);
     if (member.pipeline.stateful()) topics.insert(member.pipeline.store.changelog);
@@ -81,11 +82,11 @@ std::string topics_phrase(std::vector<std::string> topics) {
 bool reaches_group(const Scenario& scenario, const ProducerSpec& producer, const GroupSpec& group) {
   const std::set<std::string> reached = topics_downstream(scenario, {producer.topics.begin(), producer.topics.end()});
   const std::set<std::string> read = topics_read_by(group);
-  return std::any_of(read.begin(), read.end(), [&](const std::string& topic) { return reached.contains(topic); });
+  return std::ranges::any_of(read, [&](const std::string& topic) { return reached.contains(topic); });
 }
 
 bool gets_keyed_records(const Scenario& scenario, const GroupSpec& group) {
-  return std::any_of(scenario.producers.begin(), scenario.producers.end(), [&](const ProducerSpec& producer) {
+  return std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
     return has_own_rate(producer) && producer.key.kind != KeySpec::Kind::none &&
            reaches_group(scenario, producer, group);
   });
@@ -104,7 +105,7 @@ WriterDepths writer_depths(const Scenario& scenario) {
   for (int depth = 1; std::exchange(has_grown, false); ++depth)
     for (const GroupSpec& group : scenario.consumers) {
       const std::set<std::string> read = topics_read_by(group), written = topics_written_by(group);
-      const bool is_next = std::any_of(read.begin(), read.end(), [&](const std::string& topic) {
+      const bool is_next = std::ranges::any_of(read, [&](const std::string& topic) {
         return depths.of_topics.contains(topic) && depths.of_topics.at(topic) == depth - 1;
       });
       if (!is_next || written.empty() || !depths.of_groups.try_emplace(group.name, depth).second) continue;

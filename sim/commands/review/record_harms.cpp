@@ -15,14 +15,13 @@ namespace {
 // reading group, or the pipeline, then shows whether the record is missing.
 bool is_sent_again(const Scenario& scenario, const FigureValue& harm) {
   if (is_output_of_members(scenario, harm)) return harm_kind(harm.figure) == HarmKind::missing;
-  return harm.figure == Figure::failed &&
-         std::any_of(scenario.producers.begin(), scenario.producers.end(), [&](const ProducerSpec& producer) {
+  return harm.figure == Figure::failed && std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
            return producer.on_failure == OnSendFailure::resend && without_instance(producer.name) == harm.client;
          });
 }
 
 bool aborts_by_choice(const Scenario& scenario, const std::string& client) {
-  return std::any_of(scenario.producers.begin(), scenario.producers.end(), [&](const ProducerSpec& producer) {
+  return std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
     return producer.transaction && producer.transaction->aborted.numerator > 0 &&
            without_instance(producer.name) == client;
   });
@@ -44,14 +43,14 @@ bool is_skipped_by_readers(const Scenario& scenario, const FigureValue& harm) {
   if (harm.figure != Figure::duplicated && harm.figure != Figure::twice) return false;
   std::set<std::string> topics;
   for (const ProducerSpec& producer : scenario.producers)
-    if (without_instance(producer.name) == harm.client) topics.insert(producer.topics.begin(), producer.topics.end());
+    if (without_instance(producer.name) == harm.client) topics.insert_range(producer.topics);
   for (const GroupSpec& group : scenario.consumers)
     for (const MemberSpec& member : group.members) {
       if (member.pipeline.name == harm.client && harm.figure == Figure::twice) topics = {member.pipeline.to};
       if (group.name == harm.client && topics.size() > 1) topics.erase(member.failure.dead_letter);
     }
-  return !topics.empty() && std::all_of(topics.begin(), topics.end(),
-                                        [&](const std::string& topic) { return is_deduplicated(scenario, topic); });
+  return !topics.empty() &&
+         std::ranges::all_of(topics, [&](const std::string& topic) { return is_deduplicated(scenario, topic); });
 }
 
 }  // namespace
@@ -62,7 +61,7 @@ bool ReviewedHarm::is_deduplicated() const {
 
 bool is_output_of_members(const Scenario& scenario, const FigureValue& value) {
   if (value.role != ClientRole::producer) return value.role == ClientRole::group_producers;
-  return std::any_of(scenario.producers.begin(), scenario.producers.end(), [&](const ProducerSpec& producer) {
+  return std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
     return !producer.pipeline.empty() && producer.pipeline == value.client;
   });
 }

@@ -2,12 +2,16 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <span>
+
+#include <fmt/format.h>
 
 #include "sim/commands/review/fault_plan.hpp"
 #include "sim/commands/review/row_runner.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/reader/fault_sets.hpp"
 
@@ -20,9 +24,9 @@ std::int64_t judged_amount(const ReviewGoal& goal, const ReviewedRun& run) {
 }
 
 std::size_t fault_index(const Design& design, const std::string& name) {
-  return static_cast<std::size_t>(std::find_if(design.faults.begin(), design.faults.end(),
-                                               [&](const ReviewFault& fault) { return fault.name == name; }) -
-                                  design.faults.begin());
+  return static_cast<std::size_t>(
+      std::ranges::find_if(design.faults, [&](const ReviewFault& fault) { return fault.name == name; }) -
+      design.faults.begin());
 }
 
 // Accepts the label of an own fault too.
@@ -31,11 +35,9 @@ std::string known_fault_name(const Review& review, const std::string& given) {
   std::vector<std::string> names;
   for (const DesignReview& reviewed : review.designs)
     for (const ReviewFault& fault : reviewed.design.faults)
-      if (std::count(names.begin(), names.end(), fault.name) == 0) names.push_back(fault.name);
-  if (std::count(names.begin(), names.end(), name) > 0) return name;
-  std::string list;
-  for (const std::string& known : names) list += (list.empty() ? "" : ", ") + known;
-  throw OutputError{"there is no fault " + in_quotes(given) + "; the faults are " + list};
+      if (!std::ranges::contains(names, fault.name)) names.push_back(fault.name);
+  if (std::ranges::contains(names, name)) return name;
+  throw OutputError{"there is no fault " + in_quotes(given) + "; the faults are " + joined(names, ", ")};
 }
 
 DesignReview& reviewed_in(const WantedRun& wanted) { return wanted.review->designs[wanted.design]; }
@@ -60,7 +62,7 @@ FaultPlan plan_of_run(const WantedRun& wanted) {
 
 RowVerdict combined_verdict(const std::vector<RowVerdict>& verdicts) {
   for (const RowVerdict verdict : {RowVerdict::failed, RowVerdict::pending, RowVerdict::not_tested})
-    if (std::count(verdicts.begin(), verdicts.end(), verdict) > 0) return verdict;
+    if (std::ranges::contains(verdicts, verdict)) return verdict;
   return RowVerdict::passed;
 }
 
@@ -77,8 +79,7 @@ void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string&
       if (fault == 0 || only.empty() || design.faults[fault].name == only)
         for (std::uint64_t run = 0; run <= last - first; ++run) wanted.push_back({&review, i, {fault, first + run}});
   }
-  std::stable_sort(wanted.begin(), wanted.end(),
-                   [](const WantedRun& a, const WantedRun& b) { return a.id.fault < b.id.fault; });
+  std::ranges::stable_sort(wanted, [](const WantedRun& a, const WantedRun& b) { return a.id.fault < b.id.fault; });
   const auto fill = [&] {
     for (DesignReview& reviewed : review.designs) reviewed.fill_rows(seeds_of(reviewed.design));
   };
@@ -117,13 +118,13 @@ std::string ReviewRow::untested() const {
   std::set<std::string> spared;
   for (const ReviewedRun& run : runs) {
     if (!run.plan.untested.empty()) return run.plan.untested;
-    spared.insert(run.plan.topics.begin(), run.plan.topics.end());
+    spared.insert_range(run.plan.topics);
   }
   for (const ReviewedRun& run : runs)
     for (const std::string& topic : run.plan.affected_topics) spared.erase(topic);
   if (spared.empty()) return "";
-  return "no fault has affected " + topics_phrase({spared.begin(), spared.end()}) + "; try --seeds " +
-         std::to_string(std::max<std::size_t>(runs.back().outcome.seed, runs.size() + spared.size()));
+  return fmt::format("no fault has affected {}; try --seeds {}", topics_phrase({std::from_range, spared}),
+                     std::max<std::size_t>(runs.back().outcome.seed, runs.size() + spared.size()));
 }
 
 // An assumption of a run that passes says nothing about a row that fails.
@@ -161,7 +162,7 @@ GoalRow DesignReview::goal_row(std::size_t goal) const {
     // The cell has the value of the first failed run that it gets.
     std::vector<const ReviewedRun*> sorted;
     for (const ReviewedRun& run : rows[fault].runs) sorted.push_back(&run);
-    std::stable_sort(sorted.begin(), sorted.end(), [&](const ReviewedRun* a, const ReviewedRun* b) {
+    std::ranges::stable_sort(sorted, [&](const ReviewedRun* a, const ReviewedRun* b) {
       return judged_amount(design.goals[goal], *a) > judged_amount(design.goals[goal], *b);
     });
     for (const ReviewedRun* run : sorted) cell.add(run->outcome, goal);
@@ -276,8 +277,9 @@ ChosenFault choose_fault_run(Review review, const std::string& fault, std::optio
     const FaultPlan plan = index < design.faults.size() ? plan_of_run({&review, i, {index, chosen}})
                                                         : FaultPlan{.not_applicable = "it has no such fault"};
     if (plan.sets.empty())
-      throw OutputError{"--fault " + name + " cannot run" + (variant.empty() ? "" : " in the variant " + variant) +
-                        ", because " + plan.not_applicable + plan.untested};
+      throw OutputError{fmt::format("--fault {} cannot run{}, because {}{}", name,
+                                    variant.empty() ? "" : " in the variant " + variant, plan.not_applicable,
+                                    plan.untested)};
     load_plan({review.source, design, index}, plan);
     changes[variant] = plan.sets;
   }

@@ -24,10 +24,8 @@ ReviewFault::Subject fault_subject(const std::string& word) {
 
 bool uses_placeholder(const Node& node, std::string_view word) {
   return node.text == word ||
-         std::any_of(node.items.begin(), node.items.end(),
-                     [&](const Node& item) { return uses_placeholder(item, word); }) ||
-         std::any_of(node.fields.begin(), node.fields.end(),
-                     [&](const Field& field) { return uses_placeholder(field.value, word); });
+         std::ranges::any_of(node.items, [&](const Node& item) { return uses_placeholder(item, word); }) ||
+         std::ranges::any_of(node.fields, [&](const Field& field) { return uses_placeholder(field.value, word); });
 }
 
 std::vector<ReviewFault> read_standard_faults() {
@@ -59,7 +57,7 @@ std::vector<ReviewFault> read_standard_faults() {
 
 // It stands after the other faults of the clients.
 void add_bursts(const Node& bursts, std::vector<ReviewFault>& faults) {
-  const auto next = std::find_if(faults.begin(), faults.end(), [](const auto& fault) { return fault.is_double; });
+  const auto next = std::ranges::find_if(faults, [](const auto& fault) { return fault.is_double; });
   ReviewFault fault{ReviewFault::Kind::standard, "burst", "The other peaks of the load", std::prev(next)->section,
                     "other peaks of the load"};
   fault.timeline = bursts;
@@ -68,7 +66,7 @@ void add_bursts(const Node& bursts, std::vector<ReviewFault>& faults) {
 
 void add_own_fault(const Field& field, std::vector<ReviewFault>& faults, Diagnostics& diagnostics) {
   const std::string name = name_of_label(field.key);
-  const auto known = std::find_if(faults.begin(), faults.end(), [&](const auto& fault) { return fault.name == name; });
+  const auto known = std::ranges::find_if(faults, [&](const auto& fault) { return fault.name == name; });
   const bool is_standard = known != faults.end() && known->kind == ReviewFault::Kind::standard;
   if (field.value.kind == Node::Kind::nothing) {
     std::vector<std::string> names;
@@ -89,7 +87,7 @@ void add_own_fault(const Field& field, std::vector<ReviewFault>& faults, Diagnos
   fault.timeline.kind = Node::Kind::list;
   fault.timeline.items = field.value.is_map() ? std::vector{field.value} : field.value.items;
   const std::vector<Node>& entries = fault.timeline.items;
-  if (entries.empty() || !std::all_of(entries.begin(), entries.end(), [](const Node& entry) { return entry.is_map(); }))
+  if (entries.empty() || !std::ranges::all_of(entries, [](const Node& entry) { return entry.is_map(); }))
     return diagnostics.error(field.value.place,
                              "a fault is a list of timeline entries, such as [{ crash: broker 1, for: 20s }]");
   (is_standard ? *known : faults.emplace_back()) = std::move(fault);

@@ -7,6 +7,7 @@
 
 #include "sim/commands/review/goal_conditions.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/scenario/literals/hints.hpp"
 
@@ -42,9 +43,9 @@ class GoalReader {
  private:
   void read_for_fault(const Field& field, ReviewGoal& goal) {
     const std::string name = name_of_label(field.key);
-    if (std::count(fault_names_.begin(), fault_names_.end(), name) > 0) return read(field.value, name, goal);
+    if (std::ranges::contains(fault_names_, name)) return read(field.value, name, goal);
     // A comma inside { } ends a condition, and YAML reads the rest as another key.
-    diagnostics_.error(field.place, field.value.kind == Node::Kind::nothing && field.key.find(')') != std::string::npos
+    diagnostics_.error(field.place, field.value.kind == Node::Kind::nothing && field.key.contains(')')
                                         ? "a comma inside { } ends the condition; put the condition in quotes"
                                         : "there is no fault " + in_quotes(field.key) + hint(name, fault_names_));
   }
@@ -71,12 +72,12 @@ class GoalReader {
 }  // namespace
 
 std::string ReviewGoal::conditions_text() const {
-  std::string text;
+  std::vector<std::string> conditions;
   for (const Item& item : items)
-    text += (text.empty() ? "" : ", ") +
-            (item.condition.is_text() ? item.condition.text : yaml_text(item.condition, YamlStyle::one_line)) +
-            (item.fault.empty() ? "" : " (only " + item.fault + ")");
-  return text;
+    conditions.push_back(
+        (item.condition.is_text() ? item.condition.text : yaml_text(item.condition, YamlStyle::one_line)) +
+        (item.fault.empty() ? "" : " (only " + item.fault + ")"));
+  return joined(conditions, ", ");
 }
 
 std::vector<Node> ReviewGoal::conditions_under(const ReviewFault& fault) const {
@@ -115,8 +116,7 @@ std::vector<ReviewGoal> review_goals(const Node* own, std::span<const ReviewFaul
                       "'goals' is a map from a label to conditions, such as { recovery: recovery(billing) < 30s }");
   GoalReader reader{faults, scenario, diagnostics};
   for (const Field& field : own == nullptr ? std::vector<Field>{} : own->fields) {
-    const auto known =
-        std::find_if(goals.begin(), goals.end(), [&](const auto& other) { return other.name == field.key; });
+    const auto known = std::ranges::find_if(goals, [&](const auto& other) { return other.name == field.key; });
     if (field.value.kind == Node::Kind::nothing && known != goals.end()) {
       goals.erase(known);
     } else if (field.value.kind == Node::Kind::nothing) {
@@ -163,10 +163,10 @@ void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, 
       run.failures.push_back({i, figure_call(excess->figure, excess->client), figure_message(*excess).sentence(), ""});
   }
   for (ReviewedHarm& harm : harms)
-    harm.is_accepted = harm.kind != HarmKind::repeated_work &&
-                       std::none_of(run.failures.begin(), run.failures.end(), [&](const FailedCondition& failure) {
-                         return goals[failure.goal].harm() == harm.kind;
-                       });
+    harm.is_accepted =
+        harm.kind != HarmKind::repeated_work && std::ranges::none_of(run.failures, [&](const FailedCondition& failure) {
+          return goals[failure.goal].harm() == harm.kind;
+        });
 }
 
 }  // namespace kafkasim::sim

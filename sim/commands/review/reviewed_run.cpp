@@ -15,8 +15,7 @@ std::size_t ReviewedRun::first_failed_goal() const {
 }
 
 bool ReviewedRun::fails(std::size_t goal) const {
-  return std::any_of(outcome.failures.begin(), outcome.failures.end(),
-                     [&](const FailedCondition& failure) { return failure.goal == goal; });
+  return std::ranges::any_of(outcome.failures, [&](const FailedCondition& failure) { return failure.goal == goal; });
 }
 
 void ReviewedRun::note_untested(const std::string& reason) {

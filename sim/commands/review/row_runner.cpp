@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/commit_exceptions.hpp"
 #include "sim/commands/review/fault_plan.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -43,7 +45,7 @@ double traffic_factor(const ReviewedRun& run, const ReviewedRun& usual) {
 
 // `kept` gets the harms and the failed goals that only `other` has.
 void add_findings(const ReviewedRun& other, ReviewedRun& kept) {
-  kept.harms.insert(kept.harms.end(), other.harms.begin(), other.harms.end());
+  kept.harms.append_range(other.harms);
   kept.note_untested(other.plan.untested);
   for (FailedCondition failure : other.outcome.failures) {
     if (kept.fails(failure.goal)) continue;
@@ -108,9 +110,10 @@ class RowRunner {
                                "\n  replay: " + replay_command(source.file, request_.seed, source.sets) + variant +
                                " --fault " + shell_word(fault_.name)};
     } catch (const WarmStartFailed& failure) {
-      throw OutputError{source.file + ": a review needs a system that works without a fault, but " +
-                        failure.obstacle() + "; this command shows the cause:\n  " +
-                        replay_command(source.file, request_.seed, source.sets) + variant + " --set start=cold"};
+      throw OutputError{fmt::format(
+          "{}: a review needs a system that works without a fault, but {}; this command shows the cause:\n  {}{} --set "
+          "start=cold",
+          source.file, failure.obstacle(), replay_command(source.file, request_.seed, source.sets), variant)};
     }
   }
 
@@ -196,7 +199,7 @@ class RowRunner {
 
   // One client with repeated work is enough for the table, unless a goal has conditions.
   bool is_shown(const FigureValue& harm, const ReviewedRun& run) const {
-    const bool has_conditions = std::any_of(design_.goals.begin(), design_.goals.end(), [&](const ReviewGoal& goal) {
+    const bool has_conditions = std::ranges::any_of(design_.goals, [&](const ReviewGoal& goal) {
       return goal.kind == ReviewGoal::Kind::conditions && goal.applies_to(fault_);
     });
     const std::string client = row_of(harm.figure).harm == Harm::repeated_work && !has_conditions ? "" : harm.client;
@@ -209,8 +212,7 @@ class RowRunner {
     const std::optional<std::vector<HarmfulStep>> steps = steps_of(chosen.targets[target]);
     if (!steps) return run.note_untested(chosen.targets[target].work->name + " finished no round of its work");
     for (const HarmfulStep& step : *steps) {
-      if (std::all_of(step.harms.begin(), step.harms.end(), [&](const auto& harm) { return is_shown(harm, run); }))
-        continue;
+      if (std::ranges::all_of(step.harms, [&](const auto& harm) { return is_shown(harm, run); })) continue;
       ReviewedRun other = run_plan(plan_step(design_, fault_, baseline, chosen, target, step));
       if (!other.was_run || !other.outcome.is_finished) continue;
       if (has_worse_harm(other, run)) std::swap(run, other);
@@ -252,9 +254,8 @@ Scenario load_plan(const RowRequest& request, const FaultPlan& plan) {
     check_conditions(scenario, loaded.diagnostics);
     if (!has_errors(loaded.diagnostics)) return std::move(scenario);
   }
-  const auto error = std::find_if(loaded.diagnostics.begin(), loaded.diagnostics.end(), [](const Diagnostic& finding) {
-    return finding.severity == Diagnostic::Severity::error;
-  });
+  const auto error = std::ranges::find_if(
+      loaded.diagnostics, [](const Diagnostic& finding) { return finding.severity == Diagnostic::Severity::error; });
   INVARIANT(error != loaded.diagnostics.end(), "a variant that is not loaded has an error");
   const Place& place = error->place.line > 0 ? error->place : fault.place;
   throw OutputError{source.file + (place.line > 0 ? ":" + std::to_string(place.line) : "") + ": in the row " +

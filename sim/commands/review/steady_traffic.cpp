@@ -7,6 +7,8 @@
 #include <set>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/peak_load.hpp"
 #include "sim/commands/review/record_flow.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
@@ -155,8 +157,8 @@ class TrafficWriter {
           .kind = RateSpec::Kind::even, .per_second = {std::llround(per_second * 1000), 1000}, .steps = {}};
       if (!done.insert(name).second) continue;
       change("producers." + name + ".rate=" + rate,
-             "Producer " + name + " sends " + rate + ". Its steps are reviewed at the highest load that lasts" +
-                 (peak.bursts.empty() ? "." : ", and the row burst has the other peaks."));
+             fmt::format("Producer {} sends {}. Its steps are reviewed at the highest load that lasts{}", name, rate,
+                         peak.bursts.empty() ? "." : ", and the row burst has the other peaks."));
       double begin = 0;
       for (const std::vector<LoadProfile>& burst : peak.bursts) {
         for (const LoadStep& step : burst[i])
@@ -196,7 +198,7 @@ std::string rate_text(const RateSpec& rate, std::int64_t factor) {
   const std::string number = is_whole ? std::to_string(std::llround(per_second)) + "/s"
                                       : std::to_string(std::max(1LL, std::llround(per_second * 3600))) + "/h";
   if (rate.kind == on_off)
-    return "on_off(" + number + ", " + seconds_node(rate.on).text + ", " + seconds_node(rate.off).text + ")";
+    return fmt::format("on_off({}, {}, {})", number, seconds_node(rate.on).text, seconds_node(rate.off).text);
   return rate.kind == poisson ? "poisson(" + number + ")" : number;
 }
 

@@ -51,7 +51,7 @@ class TargetChooser {
  private:
   using Picks = std::map<std::string, int>;  // how often the earlier runs had each topic, machine or partition
 
-  bool needs(const char* part) const { return std::count(fault_.needs.begin(), fault_.needs.end(), part) > 0; }
+  bool needs(const char* part) const { return std::ranges::contains(fault_.needs, part); }
 
   // The reason why the design cannot have this fault, or "".
   std::string missing_part() const {
@@ -64,10 +64,9 @@ class TargetChooser {
     const auto is_replicated = [](const ObservedWork& partition) {
       return partition.replicas.size() > 1 && !is_coordinator_topic(partition.owner);
     };
-    const bool has_records = std::any_of(work_.partitions.begin(), work_.partitions.end(),
-                                         [](const ObservedWork& work) { return !is_coordinator_topic(work.owner); });
-    if (needs("replicas") && has_records &&
-        std::none_of(work_.partitions.begin(), work_.partitions.end(), is_replicated))
+    const bool has_records = std::ranges::any_of(
+        work_.partitions, [](const ObservedWork& work) { return !is_coordinator_topic(work.owner); });
+    if (needs("replicas") && has_records && std::ranges::none_of(work_.partitions, is_replicated))
       return "each partition has one replica";
     return "";
   }
@@ -107,9 +106,8 @@ class TargetChooser {
     if (!zone.empty()) return has_replica_in(work_, partition, zone) && has_record({}, kShortestFailover);
     if (!fault_.backlog) return partition.broker == target.broker && has_record({}, kShortestFailover);
     // Its other replicas shut down too, so the target's leader becomes its last one.
-    const bool has_one_replica_left = partition.replicas.contains(target.broker) &&
-                                      std::includes(target.replicas.begin(), target.replicas.end(),
-                                                    partition.replicas.begin(), partition.replicas.end());
+    const bool has_one_replica_left =
+        partition.replicas.contains(target.broker) && std::ranges::includes(target.replicas, partition.replicas);
     const int depth = depth_of(partition);
     const Duration end_of_backlog = kWriterBacklog * (1 - depth);
     return has_one_replica_left && (depth == 0 ? has_record(*fault_.backlog, fault_.after)

@@ -38,7 +38,7 @@ int application_of(const GroupSpec& group, const MemberSpec& member) {
 }  // namespace
 
 std::optional<Instant> ObservedWork::first_moment(Instant from) const {
-  const auto found = std::lower_bound(moments.begin(), moments.end(), from);
+  const auto found = std::ranges::lower_bound(moments, from);
   return found == moments.end() ? std::nullopt : std::optional{*found};
 }
 
@@ -59,8 +59,7 @@ void WorkObserver::list_machines(const World& world) {
     if (is_voter || host.role == Role::broker || host.role == Role::consumer)
       run_.machines.push_back({host.name, host.rack, is_voter});
     const std::string group = without_instance(host.name);
-    if (host.role == Role::consumer && std::count(run_.groups.begin(), run_.groups.end(), group) == 0)
-      run_.groups.push_back(group);
+    if (host.role == Role::consumer && !std::ranges::contains(run_.groups, group)) run_.groups.push_back(group);
   }
 }
 

@@ -5,6 +5,9 @@
 #include <map>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
@@ -26,10 +29,10 @@ std::string placement_text(const ClusterSpec& cluster, std::size_t failed, std::
   const std::string kind = cluster.zookeeper > 0 ? "ZooKeeper server" : "controller";
   if (voters == 1)
     return "The only " + kind + " has no rack, so it is taken to be in the zone that fails. No leader is elected then.";
-  return "The " + kind +
-         "s have no racks, so they are spread evenly, and the zone with the most fails: " + std::to_string(failed) +
-         " of " + std::to_string(voters) + ". The quorum " + (loses_majority(failed, voters) ? "loses" : "keeps") +
-         " its majority.";
+  return fmt::format(
+      "The {}s have no racks, so they are spread evenly, and the zone with the most fails: {} of {}. The quorum {} its "
+      "majority.",
+      kind, failed, voters, loses_majority(failed, voters) ? "loses" : "keeps");
 }
 
 std::int32_t least_replicas(const Scenario& scenario, const std::string& name) {
@@ -44,8 +47,7 @@ bool survives_each_zone(const ClusterSpec& cluster) {
   for (const auto& [node, rack] : cluster.combined ? cluster.racks : cluster.controller_racks)
     if (cluster.is_voter(node)) ++in_zone[rack];
   if (in_zone.empty()) return !loses_majority(most_in_one_zone(voters, zones_of(cluster).size()), voters);
-  return std::none_of(in_zone.begin(), in_zone.end(),
-                      [&](const auto& zone) { return loses_majority(zone.second, voters); });
+  return std::ranges::none_of(in_zone, [&](const auto& zone) { return loses_majority(zone.second, voters); });
 }
 
 }  // namespace
@@ -91,7 +93,7 @@ std::set<std::string> critical_zones(const Scenario& scenario, const ObservedRun
 }
 
 bool has_replica_in(const ObservedRun& work, const ObservedWork& partition, const std::string& zone) {
-  return std::any_of(work.machines.begin(), work.machines.end(), [&](const ObservedMachine& machine) {
+  return std::ranges::any_of(work.machines, [&](const ObservedMachine& machine) {
     return machine.rack == zone && partition.replicas.contains(machine.name);
   });
 }
@@ -99,8 +101,7 @@ bool has_replica_in(const ObservedRun& work, const ObservedWork& partition, cons
 bool has_only_voters(const ObservedRun& work, const std::string& zone) {
   const auto is_other = [&](const ObservedMachine& machine) { return machine.rack == zone && !machine.is_voter; };
   const auto has_replica = [&](const ObservedWork& partition) { return has_replica_in(work, partition, zone); };
-  return std::none_of(work.machines.begin(), work.machines.end(), is_other) &&
-         std::none_of(work.partitions.begin(), work.partitions.end(), has_replica);
+  return std::ranges::none_of(work.machines, is_other) && std::ranges::none_of(work.partitions, has_replica);
 }
 
 std::vector<ConfigChange> quorum_changes(const ClusterSpec& cluster) {
@@ -113,9 +114,8 @@ std::vector<ConfigChange> quorum_changes(const ClusterSpec& cluster) {
   if (has_zones) changes.push_back({.set = quorum, .risks = {"risk.quorum"}});
   if (cluster.zookeeper > 0 || cluster.combined) return changes;
   for (char name = 'a'; zones.size() < kLeastSafeQuorum; ++name) zones.insert(std::string{name});
-  std::string racks;
-  for (const std::string& zone : zones) racks += (racks.empty() ? "" : ", ") + zone;
-  ConfigChange spread{.set = "cluster.controllers.rack=[" + racks + "]"};
+  zones.erase("");
+  ConfigChange spread{.set = "cluster.controllers.rack=[" + joined(zones, ", ") + "]"};
   if (static_cast<std::size_t>(cluster.controllers) < kLeastSafeQuorum) spread.prerequisite = quorum;
   if (!has_zones) spread.risks = {"risk.third-zone"};
   changes.push_back(std::move(spread));

@@ -40,7 +40,7 @@ void erase_redacted_settings(Node& node, bool is_config, bool in_timeline) {
   const auto is_redacted = [&](const Field& field) {
     return field.value.kind == Node::Kind::nothing && (is_config || is_unmodelled_key(field.key));
   };
-  if (in_timeline && !node.fields.empty() && std::all_of(node.fields.begin(), node.fields.end(), is_redacted))
+  if (in_timeline && !node.fields.empty() && std::ranges::all_of(node.fields, is_redacted))
     node.fields.resize(1);
   else
     std::erase_if(node.fields, is_redacted);

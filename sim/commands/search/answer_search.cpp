@@ -49,7 +49,7 @@ double share_of_wording(const AnswerIndex& index, const AskedQuestion& question,
         synonym_end = std::max(synonym_end, i + phrase.size());
     const double rarity = index.rarity(wording[i]);
     total += rarity;
-    if (std::count(question.stems.begin(), question.stems.end(), wording[i]) > 0)
+    if (std::ranges::contains(question.stems, wording[i]))
       shared += rarity;
     else if (i < synonym_end)
       shared += rarity * kSynonymCredit;
@@ -60,7 +60,7 @@ double share_of_wording(const AnswerIndex& index, const AskedQuestion& question,
 // "Why use Kafka?" and "What is Kafka?" differ only in their stop words, so this share counts all words.
 double share_of_all_words(const std::vector<std::string>& a, const std::vector<std::string>& b) {
   double shared = 0;
-  for (const std::string& word : a) shared += std::count(b.begin(), b.end(), word) > 0 ? 1 : 0;
+  for (const std::string& word : a) shared += std::ranges::contains(b, word) ? 1 : 0;
   return shared / static_cast<double>(std::max(a.size(), b.size()));
 }
 
@@ -199,7 +199,7 @@ AnswerHits closest_entries(const AnswerIndex& index, std::string_view text) {
   const AskedQuestion question{index, text};
   if (question.words.empty()) return {};
   std::vector<double> scores = entry_relevance(index, question);
-  const double least = scores.empty() ? 0 : kWeakestEntry * *std::max_element(scores.begin(), scores.end());
+  const double least = scores.empty() ? 0 : kWeakestEntry * *std::ranges::max_element(scores);
   std::vector<WordingEvidence> evidence(index.entries);
   for (std::size_t i = 0; i < index.passages.size(); ++i)
     if (const std::size_t entry = index.passages[i].entry; scores[entry] >= least)

@@ -56,7 +56,7 @@ AskedQuestion::AskedQuestion(const AnswerIndex& index, std::string_view text) {
     if (typo_distance(word, "kafka") == 1) continue;
     const std::vector<std::string> guess = index.text.corrected(word);
     if (word.size() >= kShortestTypo || (!guess.empty() && word.find_first_not_of(guess.front()) == std::string::npos))
-      words.insert(words.end(), guess.begin(), guess.end());
+      words.append_range(guess);
     else
       words.push_back(word);
   }
@@ -71,7 +71,7 @@ AskedQuestion::AskedQuestion(const AnswerIndex& index, std::string_view text) {
     credit_phrases(index, {&itself, 1}, 1, {&occurrences[i], 1});
     for (const TextSearch::Synonyms& group : index.text.synonyms_at(std::span<const WordId>{stems}.subspan(i))) {
       credit_phrases(index, group.phrases, kSynonymCredit, {&occurrences[i], group.length});
-      synonyms.insert(synonyms.end(), group.phrases.begin(), group.phrases.end());
+      synonyms.append_range(group.phrases);
       // "msg" is a rare word for a common thing.
       if (const StemPhrase& usual = group.phrases.front(); group.length == 1 && usual.size() == 1)
         occurrences[i].rarity = std::min(occurrences[i].rarity, index.rarity(usual.front()));

@@ -69,7 +69,7 @@ std::vector<std::size_t> LessonSearch::find(std::string_view query) const {
   if (!lessons.empty()) return lessons;
   // "what is Kafka": start at the beginning
   if (const std::vector<std::string> words = split_words(query);
-      !words.empty() && std::all_of(words.begin(), words.end(), is_stop_word))
+      !words.empty() && std::ranges::all_of(words, is_stop_word))
     return named_by("");
   return search_.find(query);
 }

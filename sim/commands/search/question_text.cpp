@@ -55,7 +55,7 @@ constexpr FailingRole kFailingRoles[] = {
 // Such as "orders-3", "10.0.0.1:9092" or "60000", but not "acks=1" or "KIP-848".
 bool is_pasted_value(std::string_view token) {
   constexpr std::string_view kDigits = "0123456789";
-  if (token.find("Id=") != std::string_view::npos || token.starts_with("id=")) return true;
+  if (token.contains("Id=") || token.starts_with("id=")) return true;
   const std::size_t digit = token.find_first_of(kDigits);
   if (digit == std::string_view::npos || token.find('=') < digit) return false;
   const std::string prefix = joined_words(token.substr(0, digit), false);
@@ -70,7 +70,7 @@ std::string_view without_values(std::string_view token) {
     return token[0] == token[2] ? "all" : token.substr(0, 1);
   if (token.starts_with("[thrd:")) return {};
   // .NET appends the type arguments to a class name, as in "ProduceException`2[System.String,System.String]".
-  if (token.find("Exception`") != std::string_view::npos && token.find('[') != std::string_view::npos) {
+  if (token.contains("Exception`") && token.contains('[')) {
     const std::string_view name = token.substr(0, token.find('`'));
     return name.substr(name.rfind('.') + 1);
   }
@@ -186,7 +186,7 @@ QuestionKind question_kind(const std::vector<std::string>& words) {
   std::string text = " ";
   for (const std::string& word : words) text += word + " ";
   for (const char* phrase : {" how to ", " how do i ", " how do you ", " how can ", " how would "})
-    if (text.find(phrase) != std::string::npos || text.starts_with(" can i ")) return QuestionKind::task;
+    if (text.contains(phrase) || text.starts_with(" can i ")) return QuestionKind::task;
   for (const char* start : {" what is ", " what are ", " explain ", " describe ", " define "})
     if (text.starts_with(start)) return QuestionKind::meaning;
   return QuestionKind::other;

@@ -23,7 +23,7 @@ constexpr std::size_t kMostWords = 64;  // of a query
 }  // namespace
 
 std::vector<std::size_t> ranked_by_score(const std::vector<double>& scores, double least_share) {
-  const double best = scores.empty() ? 0 : *std::max_element(scores.begin(), scores.end());
+  const double best = scores.empty() ? 0 : *std::ranges::max_element(scores);
   std::set<std::pair<std::int64_t, std::size_t>> ranked;  // rounded, so that every math library gives the same order
   for (std::size_t i = 0; i < scores.size(); ++i)
     if (scores[i] > 0 && scores[i] >= least_share * best) ranked.emplace(-std::llround(scores[i] * 1e6), i);

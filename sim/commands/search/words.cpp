@@ -91,7 +91,7 @@ std::vector<std::string> split_words(std::string_view text) {
 
 bool is_stop_word(std::string_view word) {
   static const std::vector<std::string_view> kSorted = split_at(kStopWords, " ");
-  return std::binary_search(kSorted.begin(), kSorted.end(), word);
+  return std::ranges::binary_search(kSorted, word);
 }
 
 std::string word_stem(std::string word) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/commands/whatif/symptom.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -14,7 +16,7 @@ namespace {
 using Side = Failure::Side;
 
 std::string without_characters(std::string text, std::string_view characters) {
-  std::erase_if(text, [&](char c) { return characters.find(c) != std::string_view::npos; });
+  std::erase_if(text, [&](char c) { return characters.contains(c); });
   return text;
 }
 
@@ -47,7 +49,7 @@ std::vector<std::size_t> named_expectations(const Result& result, const std::str
   for (std::size_t i = 0; i < result.expectations.size(); ++i) {
     const std::string text = without_characters(result.expectations[i].text, " ");
     if (part == text || part == std::to_string(i + 1)) exact.push_back(i);
-    if (!is_count(part) && text.find(part) != std::string::npos) partial.push_back(i);
+    if (!is_count(part) && text.contains(part)) partial.push_back(i);
   }
   return exact.empty() ? partial : exact;
 }
@@ -76,11 +78,11 @@ std::optional<std::size_t> select_expectation(const Result& result, const std::s
   const auto differs = [&](std::size_t i) {
     return result.expectations[i].text != result.expectations[matches.front()].text;
   };
-  if (matches.empty() || std::any_of(matches.begin(), matches.end(), differs)) {
+  if (matches.empty() || std::ranges::any_of(matches, differs)) {
     std::string text = say(matches.empty() ? "shrink.of.unknown" : "shrink.of.ambiguous", {{"text", wanted}});
     for (std::size_t i = 0; i < result.expectations.size(); ++i)
-      text += "\n  " + std::to_string(i + 1) + (result.expectations[i].holds ? "  passes  " : "  fails   ") +
-              result.expectations[i].text;
+      text += fmt::format("\n  {}{}{}", i + 1, result.expectations[i].holds ? "  passes  " : "  fails   ",
+                          result.expectations[i].text);
     throw UnknownExpectation{text};
   }
   for (const std::size_t i : matches)

@@ -25,8 +25,7 @@ struct AppliedEntry {
 
 std::vector<Target> random_targets(const Entry& entry) {
   std::vector<Target> targets = entry.targets;
-  for (const std::vector<Target>* others : entry.action().other_targets())
-    targets.insert(targets.end(), others->begin(), others->end());
+  for (const std::vector<Target>* others : entry.action().other_targets()) targets.append_range(*others);
   std::erase_if(targets, [](const Target& target) {
     return target.kind != TargetKind::random_broker && target.kind != TargetKind::random_follower_of;
   });
@@ -125,7 +124,7 @@ Node pin_timeline(Node root, const std::shared_ptr<const Scenario>& scenario) {
   }
   const auto follows = [](const Entry& entry) { return entry.when.kind == When::Kind::previous; };
   const auto time = [](const Node& node) { return fixed_time(node.find("at")).value_or(Duration::max()); };
-  if (std::none_of(entries.begin(), entries.end(), follows))
+  if (std::ranges::none_of(entries, follows))
     stable_order(nodes, [&](const Node& a, const Node& b) { return time(a) < time(b); });
   return root;
 }

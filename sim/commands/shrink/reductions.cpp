@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "sim/commands/runner/scenario_tree.hpp"
 #include "sim/common/util/median.hpp"
 #include "sim/scenario/literals/spec_parser.hpp"
@@ -54,7 +53,9 @@ TreeEdit replacement(const TreeValue& value, Node node) {
   return [path = value.path, node = std::move(node)](Node& root) { node_at(root, path) = node; };
 }
 
-bool is_any_of(std::string_view key, std::initializer_list<std::string_view> keys) { return has_element(keys, key); }
+bool is_any_of(std::string_view key, std::initializer_list<std::string_view> keys) {
+  return std::ranges::contains(keys, key);
+}
 
 std::size_t entry_count(const Node& root) {
   const Node* timeline = root.find("timeline");
@@ -90,8 +91,7 @@ std::optional<EmbeddedNumber> number_in(const TreeValue& value) {
   constexpr std::size_t kMostDigits = 12;  // sums cannot overflow
   if (std::optional<EmbeddedNumber> member = member_in(value)) return member;
   const std::string& text = value.node->text;
-  const bool is_rate = is_any_of(value.key, {"rate", "to"}) && text.find('/') != std::string::npos &&
-                       text.find('.') == std::string::npos;
+  const bool is_rate = is_any_of(value.key, {"rate", "to"}) && text.contains('/') && !text.contains('.');
   const bool is_size = is_any_of(value.key, {"brokers", "partitions", "replication.factor", "members", "instances",
                                              "count", "records", "burst", "threads"});
   const std::size_t begin = text.find_first_of("0123456789");
@@ -158,8 +158,7 @@ Edits cut_duration(const Node& root, const Scenario& scenario) {
   const auto has_rate = [](const TreeValue& value) { return value.section == "producers" && value.key == "rate"; };
   if (scenario.duration) {
     for (const Duration cut : time_cuts(*scenario.duration)) durations.push_back(*scenario.duration - cut);
-  } else if (const std::vector<TreeValue> values = values_of(root);
-             std::any_of(values.begin(), values.end(), has_rate)) {
+  } else if (const std::vector<TreeValue> values = values_of(root); std::ranges::any_of(values, has_rate)) {
     // Without a duration, the load lasts for a minute after the last entry.
     durations = {5s, 15s, 30s, 60s};
   }

@@ -195,7 +195,7 @@ class Shrinker {
       tested[i].reset();
       return has_budget();
     });
-    rejected_.insert(rejected.begin(), rejected.end());
+    rejected_.insert_range(rejected);
     if (!accepted) return std::nullopt;
     accept(std::move(tested[*accepted]->first), tested[*accepted]->second);
     return first + *accepted;
@@ -223,9 +223,7 @@ class Shrinker {
       scenario.seed += i + 1;
       outcomes[i] = assess(std::make_shared<const Scenario>(std::move(scenario)), Match::cause).outcome;
     });
-    const auto count = [&](Removal outcome) {
-      return static_cast<std::size_t>(std::count(outcomes.begin(), outcomes.end(), outcome));
-    };
+    const auto count = [&](Removal outcome) { return static_cast<std::size_t>(std::ranges::count(outcomes, outcome)); };
     if (count(Removal::unfinished) > 0) return;
     shrunk_.differing_seeds = count(Removal::fails_differently);
     shrunk_.failing_seeds = count(Removal::fails) + shrunk_.differing_seeds;
@@ -238,7 +236,7 @@ class Shrinker {
     Assessment assessment{Removal::fails_differently, {}, trial.events, 1};
     const std::vector<Failure> failures = failures_of(trial);
     if (failures.empty()) assessment.outcome = trial.result ? Removal::passes : Removal::unfinished;
-    const auto same = std::find_if(failures.begin(), failures.end(), [&](const Failure& failure) {
+    const auto same = std::ranges::find_if(failures, [&](const Failure& failure) {
       return match == Match::cause ? has_same_cause(original_, failure)
                                    : is_same_failure(original_, failure, needs_faults_);
     });

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <type_traits>
 
+#include <fmt/format.h>
+
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
@@ -81,7 +83,7 @@ Message open_transactions(const View& view, TopicPartition tp) {
     const auto host = batch == nullptr ? std::nullopt : view.history().producer_of(batch->payload);
     const Message writer =
         host ? process_label(view.host(*host)) : Message{"state.producer-id", {{"id", producer.value()}}};
-    if (std::find(writers.begin(), writers.end(), writer) == writers.end()) writers.push_back(writer);
+    if (!std::ranges::contains(writers, writer)) writers.push_back(writer);
   }
   return {"state.last-stable-offset", {{"offset", leader->last_stable_offset().value()}, {"producers", writers}}};
 }
@@ -273,12 +275,12 @@ class BeliefObserver : public EventObserver {
     std::vector<Message> parts{
         Message{leader.known() ? "state.client.leader" : "state.client.no-leader", {{"leader", leader.value()}}}};
     if (const ProducerDriver* driver = view.producer_driver(host.index)) {
-      if (std::find(driver->topics.begin(), driver->topics.end(), tp.topic) == driver->topics.end()) return;
+      if (!std::ranges::contains(driver->topics, tp.topic)) return;
     } else if (const core::ShareConsumer* member = host.share_consumer()) {
-      if (!std::binary_search(member->assignment().begin(), member->assignment().end(), tp)) return;
+      if (!std::ranges::binary_search(member->assignment(), tp)) return;
     } else if (const core::Consumer* consumer = host.consumer()) {
       const auto& owned = consumer->assignment();
-      if (std::find(owned.begin(), owned.end(), tp) == owned.end()) return;
+      if (!std::ranges::contains(owned, tp)) return;
       if (consumer->subscribed() && !owns(view, host, *consumer, tp)) belief.stale_reason = {"state.wrong.ownership"};
       if (const Offset position = consumer->position(tp); position.known())
         parts.push_back({"state.client.position", {{"offset", position.value()}}});
@@ -345,8 +347,8 @@ bool is_cut_off(const View& view, const Host& host) {
     return other.index != host.index &&
            (other.role == Role::broker || other.role == Role::controller || other.role == Role::zookeeper);
   };
-  return host.role != Role::admin && std::any_of(hosts.begin(), hosts.end(), matters) &&
-         std::none_of(hosts.begin(), hosts.end(), [&](const Host& other) { return matters(other) && reaches(other); });
+  return host.role != Role::admin && std::ranges::any_of(hosts, matters) &&
+         std::ranges::none_of(hosts, [&](const Host& other) { return matters(other) && reaches(other); });
 }
 
 std::optional<Beliefs> beliefs_at(std::shared_ptr<const Scenario> scenario, Instant at) {
@@ -373,8 +375,8 @@ std::string beliefs_text(const Beliefs& beliefs, std::size_t columns) {
     for (const std::string& line : wrap(partition.partition + ": " + partition.truth.text(), columns - 2))
       text += "  " + line + "\n";
     for (const Belief& belief : partition.beliefs)
-      text += "    " + pad_right(belief.label.text(), widest) + "  " + belief.description.text() +
-              (belief.stale_reason ? "   <- " + belief.stale_reason.text() : "") + "\n";
+      text += fmt::format("    {}  {}{}\n", pad_right(belief.label.text(), widest), belief.description.text(),
+                          belief.stale_reason ? "   <- " + belief.stale_reason.text() : "");
   }
   for (const PartitionBeliefs& group : beliefs.groups)
     text += section_text(say("state.group-title", {{"name", group.partition}}), group, columns);

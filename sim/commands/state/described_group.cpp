@@ -99,17 +99,17 @@ class Describer {
     for (auto& [member, owned] : members) {
       sort_by_name(owned);
       for (const TopicPartition tp : owned) add_partition(tp, committed, member);
-      assigned.insert(assigned.end(), owned.begin(), owned.end());
+      assigned.append_range(owned);
     }
     std::vector<TopicPartition> others;
     for (const auto& [tp, offset] : committed)
-      if (std::find(assigned.begin(), assigned.end(), tp) == assigned.end()) others.push_back(tp);
+      if (!std::ranges::contains(assigned, tp)) others.push_back(tp);
     sort_by_name(others);
     for (const TopicPartition tp : others) add_partition(tp, committed, nullptr);
   }
 
   void sort_by_name(std::vector<TopicPartition>& partitions) const {
-    std::sort(partitions.begin(), partitions.end(), [this](TopicPartition a, TopicPartition b) {
+    std::ranges::sort(partitions, [this](TopicPartition a, TopicPartition b) {
       return std::pair{view_.names().topic(a.topic), a.partition} <
              std::pair{view_.names().topic(b.topic), b.partition};
     });

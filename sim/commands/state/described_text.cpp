@@ -3,9 +3,12 @@
 #include <cstddef>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/commands/state/described_group.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/common/util/strings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -57,26 +60,26 @@ std::string offsets_table(const DescribedGroup& group) {
 
 // "orders:0,1;payments:2" for orders-0, orders-1 and payments-2.
 std::string assignment_cell(const std::vector<std::string>& partitions) {
-  std::string text, topic;
+  std::vector<std::string> topics;
+  std::string topic;
   for (const std::string& partition : partitions) {
     const std::size_t dash = partition.rfind('-');
-    if (std::exchange(topic, partition.substr(0, dash)) == partition.substr(0, dash))
-      text += ",";
+    if (std::exchange(topic, partition.substr(0, dash)) == partition.substr(0, dash) && !topics.empty())
+      topics.back() += "," + partition.substr(dash + 1);
     else
-      text += (text.empty() ? "" : ";") + topic + ":";
-    text += partition.substr(dash + 1);
+      topics.push_back(topic + ":" + partition.substr(dash + 1));
   }
-  return or_missing(text);
+  return or_missing(joined(topics, ";"));
 }
 
 // A group of the consumer protocol gets the columns of the tool's option --verbose.
 std::string members_table(const DescribedGroup& group) {
-  const bool any_static = std::any_of(group.members.begin(), group.members.end(),
-                                      [](const DescribedMember& member) { return !member.instance.empty(); });
+  const bool any_static =
+      std::ranges::any_of(group.members, [](const DescribedMember& member) { return !member.instance.empty(); });
   std::vector<Heading> headings{{"GROUP"}, {"CONSUMER-ID"}, {"HOST"}, {"CLIENT-ID"}, {"#PARTITIONS"}};
   if (any_static) headings.insert(headings.begin() + 2, Heading{"GROUP-INSTANCE-ID", 17});
-  const auto upgraded = std::count_if(group.members.begin(), group.members.end(),
-                                      [](const DescribedMember& member) { return member.upgraded; });
+  const auto upgraded =
+      std::ranges::count_if(group.members, [](const DescribedMember& member) { return member.upgraded; });
   const bool mixed = upgraded > 0 && upgraded < std::ssize(group.members);
   if (group.consumer_protocol)
     headings.insert(headings.end(),
@@ -110,12 +113,11 @@ std::string state_table(const DescribedGroup& group) {
 // "Burrow: ERR (orders-1 STALL)"
 std::string burrow_line(const DescribedGroup& group) {
   if (group.burrow.empty()) return "";
-  std::string not_ok;
+  std::vector<std::string> not_ok;
   for (const DescribedPartition& partition : group.partitions)
     if (partition.burrow != "OK" && !partition.burrow.empty())
-      not_ok += (not_ok.empty() ? "" : ", ") + partition.topic + "-" + std::to_string(partition.partition) + " " +
-                partition.burrow;
-  return "\nBurrow: " + group.burrow + (not_ok.empty() ? "" : " (" + not_ok + ")") + "\n";
+      not_ok.push_back(fmt::format("{}-{} {}", partition.topic, partition.partition, partition.burrow));
+  return "\nBurrow: " + group.burrow + (not_ok.empty() ? "" : " (" + joined(not_ok, ", ") + ")") + "\n";
 }
 
 void write_word(JsonWriter& json, std::string_view key, const std::string& word) {

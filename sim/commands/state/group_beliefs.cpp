@@ -56,7 +56,7 @@ class ConsumerGroupBeliefs {
   }
 
   std::vector<std::string> names(Assignment partitions) const {
-    std::sort(partitions.begin(), partitions.end());
+    std::ranges::sort(partitions);
     std::vector<std::string> result;
     for (const TopicPartition tp : partitions) result.push_back(view_.names().name(tp));
     return result;

@@ -16,9 +16,9 @@ PartitionBeliefs share_membership(const View& view, const GroupSpec& group) {
   if (state) membership.truth = {"state.share.group", {{"epoch", state->epoch}, {"members", state->members.size()}}};
   for (const Host* host : share_members(view, group.name)) {
     const core::ShareConsumer* consumer = host->share_consumer();
-    const bool listed =
-        state && std::any_of(state->members.begin(), state->members.end(),
-                             [&](const ShareMember* member) { return member->client_id == host->name; });
+    const bool listed = state && std::ranges::any_of(state->members, [&](const ShareMember* member) {
+                          return member->client_id == host->name;
+                        });
     if (consumer == nullptr && !listed) continue;
     Belief belief{host->name, {"name.consumer", {{"name", host->name}}}, {"state.share.not-running"}};
     if (consumer != nullptr) {

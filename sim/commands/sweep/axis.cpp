@@ -78,10 +78,10 @@ std::expected<ValueTexts, std::string> value_texts(const Node& values) {
     for (const std::string& piece : split_values(values.text)) {
       const auto range = expand_range(piece);
       if (!range) return range;
-      texts.insert(texts.end(), range->begin(), range->end());
+      texts.append_range(*range);
       if (texts.size() > kMaxCells) break;
     }
-  if (texts.empty() || std::find(texts.begin(), texts.end(), "") != texts.end())
+  if (texts.empty() || std::ranges::contains(texts, ""))
     return std::unexpected("a value is missing; write a list such as [0, 5, 20] or a range such as 1..8");
   if (texts.size() > kMaxCells) return std::unexpected("a sweep can have at most 10,000 cells; use fewer values");
   return texts;

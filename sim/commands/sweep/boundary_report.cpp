@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ostream>
 
+#include <fmt/format.h>
+
 #include "sim/commands/sweep/boundary_search.hpp"
 #include "sim/commands/sweep/sweep_text.hpp"
 #include "sim/commands/sweep/text_table.hpp"
@@ -68,8 +70,7 @@ void add_band_rows(const SweepDefinition& sweep, std::size_t first_cell, const s
     }
     TextRow row = axis_labels(sweep, cells[first]);
     if (end - first > 1) row.back() += " to " + searched_value(sweep, cells[end - 1]).text;
-    row.push_back(std::to_string(fewest) + (most > fewest ? " to " + std::to_string(most) : "") + " of " +
-                  std::to_string(sweep.seeds()));
+    row.push_back(fmt::format("{}{} of {}", fewest, most > fewest ? " to " + std::to_string(most) : "", sweep.seeds()));
     row.push_back(level(first));
     rows.push_back(std::move(row));
   }
@@ -81,13 +82,14 @@ std::string edge_text(const RunStore& store, const BoundaryEdge& edge, const std
   const std::string failing = sweep.run_options(edge.failing_cell, edge.seed);
   const std::size_t number =
       failed_expectation_number(store.get(sweep.run_number(edge.failing_cell, edge.seed)), sweep);
-  std::string text =
-      "\n  At the lowest edge, seed " + std::to_string(edge.seed) + " holds with " +
-      printable_line(searched_value(sweep, edge.holding_cell).text) + " and fails with " +
-      printable_line(searched_value(sweep, edge.failing_cell).text) + ":\n" +
-      command_lines("kafkasim run " + scenario + sweep.run_options(edge.holding_cell, edge.seed), terminal) +
-      command_lines("kafkasim run " + scenario + failing, terminal);
-  if (number > 0) text += command_lines("kafkasim why " + scenario + " " + std::to_string(number) + failing, terminal);
+  std::string text = fmt::format(
+      "\n  At the lowest edge, seed {} holds with {} and fails with {}:\n"
+      "{}{}",
+      edge.seed, printable_line(searched_value(sweep, edge.holding_cell).text),
+      printable_line(searched_value(sweep, edge.failing_cell).text),
+      command_lines("kafkasim run " + scenario + sweep.run_options(edge.holding_cell, edge.seed), terminal),
+      command_lines("kafkasim run " + scenario + failing, terminal));
+  if (number > 0) text += command_lines(fmt::format("kafkasim why {} {}{}", scenario, number, failing), terminal);
   return text;
 }
 
@@ -131,14 +133,14 @@ std::string boundary_text(const RunStore& store, const std::string& scenario, co
     }
     add_band_rows(sweep, first, failures, rows);
   }
-  return "\n  " + printable_line(sweep.boundary->empty() ? "all expectations" : *sweep.boundary) + "\n" +
-         aligned_table(std::move(rows), sweep.axes.size()) + "\n" +
-         indented_paragraph(std::string{lowest ? "" : "No seed changes its outcome in this range. "} +
-                                "Each search tried " + first_steps_text(sweep) +
-                                (lowest ? ", and bisected where the outcome changed." : ".") +
-                                " A narrow window with another outcome may lie between these values.",
-                            terminal.columns) +
-         (lowest ? edge_text(store, *lowest, scenario, terminal) : "");
+  return fmt::format("\n  {}\n{}\n{}{}", printable_line(sweep.boundary->empty() ? "all expectations" : *sweep.boundary),
+                     aligned_table(std::move(rows), sweep.axes.size()),
+                     indented_paragraph(std::string{lowest ? "" : "No seed changes its outcome in this range. "} +
+                                            "Each search tried " + first_steps_text(sweep) +
+                                            (lowest ? ", and bisected where the outcome changed." : ".") +
+                                            " A narrow window with another outcome may lie between these values.",
+                                        terminal.columns),
+                     lowest ? edge_text(store, *lowest, scenario, terminal) : "");
 }
 
 void write_boundary_csv(std::ostream& out, const RunStore& store) {

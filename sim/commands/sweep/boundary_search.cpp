@@ -83,9 +83,9 @@ std::expected<std::string, std::string> boundary_values(const std::string& range
   else
     for (std::int64_t i = 1; i <= length / step; ++i) amounts.insert(low->amount + i * step);
   amounts.insert({low->amount, high->amount});
-  std::string text;
-  for (const std::int64_t amount : amounts) text += (text.empty() ? "" : ",") + amount_text(amount, *low);
-  return text;
+  std::vector<std::string> texts;
+  for (const std::int64_t amount : amounts) texts.push_back(amount_text(amount, *low));
+  return joined(texts, ",");
 }
 
 std::string boundary_expectation(const std::string& selection, const std::vector<ScenarioPtr>& variants) {
@@ -96,11 +96,11 @@ std::string boundary_expectation(const std::string& selection, const std::vector
       throw OutputError{"--of " + text + ": the list 'expect' has no such line; give the text of a condition"};
     return lines[static_cast<std::size_t>(*number) - 1].text;
   }
-  if (text.find_first_of("<=>") != std::string::npos || text.find(" between ") != std::string::npos) return text;
+  if (text.find_first_of("<=>") != std::string::npos || text.contains(" between ")) return text;
   std::set<std::string> matches;
   for (const ScenarioPtr& variant : variants)
     for (const ExpectLine& line : variant->expect)
-      if (line.text.find(text) != std::string::npos) matches.insert(line.text);
+      if (line.text.contains(text)) matches.insert(line.text);
   if (matches.size() > 1 && !matches.contains(text))
     throw OutputError{"--of " + text + ": matches " + joined({matches.begin(), matches.end()}) + "; give one of them"};
   return matches.size() == 1 ? *matches.begin() : text;

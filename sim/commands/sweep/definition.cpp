@@ -4,6 +4,7 @@
 
 #include "sim/commands/sweep/unit_number.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/run/kernel/fingerprint.hpp"
 
@@ -96,8 +97,7 @@ std::vector<std::string> SweepDefinition::assignments(std::size_t cell) const {
 }
 
 std::string SweepDefinition::cell_text(std::size_t cell) const {
-  std::string text;
-  for (const std::string& assignment : assignments(cell)) text += (text.empty() ? "" : ", ") + assignment;
+  const std::string text = joined(assignments(cell), ", ");
   return text.empty() ? "the scenario" : text;
 }
 

@@ -209,7 +209,7 @@ std::vector<SweepSource> load_sweep_sources(const std::vector<SweepRequest>& req
     source.variants = source.needs_axes ? variants_of_first_valid_cell(request, source.text) : loaded.scenarios.front();
     for (const Diagnostic& finding : loaded.findings)
       if ((source.variants.empty() || finding.severity != Diagnostic::Severity::error) &&
-          std::find(findings.begin(), findings.end(), finding) == findings.end())
+          !std::ranges::contains(findings, finding))
         findings.push_back(finding);
     sources.push_back(std::move(source));
   }

@@ -28,8 +28,7 @@ std::optional<double> RunRecord::value(const std::string& metric) const {
 }
 
 bool same_outcome(const RunRecord& a, const RunRecord& b) {
-  return same_events(a.fingerprint, b.fingerprint) &&
-         std::all_of(a.values.begin(), a.values.end(), [&b](const auto& value) {
+  return same_events(a.fingerprint, b.fingerprint) && std::ranges::all_of(a.values, [&b](const auto& value) {
            return decimal_text(b.value(value.first).value_or(value.second)) == decimal_text(value.second);
          });
 }

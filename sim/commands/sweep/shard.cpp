@@ -6,6 +6,8 @@
 #include <cstring>
 #include <fstream>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -43,8 +45,8 @@ SweepInput read_input(const JsonValue& json, const std::string& file) {
     input.text += static_cast<char>(byte);
   }
   const std::string path = input.name + "/";
-  if (!input.name.starts_with("scenario/") || path.find("/../") != std::string::npos || input.name.ends_with('/') ||
-      std::any_of(path.begin(), path.end(), [](unsigned char next) { return next < 0x20 || next == 0x7F; }))
+  if (!input.name.starts_with("scenario/") || path.contains("/../") || input.name.ends_with('/') ||
+      std::ranges::any_of(path, [](unsigned char next) { return next < 0x20 || next == 0x7F; }))
     throw OutputError{file + ": is damaged: it names a file outside of the folder 'scenario'"};
   return input;
 }
@@ -138,7 +140,7 @@ ShardId MergedShards::read_header(const JsonValue& header, const std::string& fi
   if (difference.empty() && definition_line(sweep) != definition_line(sweep_))
     difference = "other axes, other seeds, another baseline or another boundary";
   if (difference.empty() && shard.count != complete_.size())
-    difference = std::to_string(shard.count) + " shards instead of " + std::to_string(complete_.size());
+    difference = fmt::format("{} shards instead of {}", shard.count, complete_.size());
   if (!difference.empty())
     throw OutputError{file + ": is not from the same sweep as " + first_file_ + ": it was made with " + difference};
   return shard;
@@ -153,9 +155,8 @@ void MergedShards::read_shard(const std::string& file) {
   if (line.empty() && in.eof()) throw OutputError{file + ": is empty; run its shard again"};
   const JsonValue header = JsonValue::parse(line);
   if (header["format"].string() != kShardFormat)
-    throw OutputError{file + (line.find(kShardFormat) != std::string::npos
-                                  ? ": has an incomplete header; run its shard again"
-                                  : ": is not the output of `kafkasim sweep --shard`")};
+    throw OutputError{file + (line.contains(kShardFormat) ? ": has an incomplete header; run its shard again"
+                                                          : ": is not the output of `kafkasim sweep --shard`")};
   const ShardId shard = read_header(header, file);
   const std::string advice = "; run shard " + shard.text() + " again";
   Fingerprint hash;
@@ -168,10 +169,12 @@ void MergedShards::read_shard(const std::string& file) {
       break;
     }
     const std::optional<RunRecord> record = read_run_record(json, sweep_);
-    if (!record) throw OutputError{file + ": line " + std::to_string(number) + " is damaged" + advice};
+    if (!record) throw OutputError{fmt::format("{}: line {} is damaged{}", file, number, advice)};
     if (!store_->add(*record))
-      throw OutputError{file + ": line " + std::to_string(number) + " repeats a run of an earlier file with another " +
-                        "fingerprint; use the same build of kafkasim for all shards"};
+      throw OutputError{
+          fmt::format("{}: line {} repeats a run of an earlier file with another fingerprint; use the same build of "
+                      "kafkasim for all shards",
+                      file, number)};
   }
   if (std::getline(in, line))
     throw OutputError{file + ": has text after its closing line; give each shard its own file"};

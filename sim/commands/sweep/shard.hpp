@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/commands/sweep/run_store.hpp"
 
 namespace kafkasim::sim {
@@ -18,7 +20,7 @@ struct ShardId {
 
   /// A hash of the cell and the seed decides, so that every shard gets slow and fast cells.
   bool contains(const SweepDefinition& sweep, std::size_t task) const;
-  std::string text() const { return std::to_string(index) + "/" + std::to_string(count); }
+  std::string text() const { return fmt::format("{}/{}", index, count); }
 };
 
 inline constexpr std::uint64_t kMaxShards = 100'000;

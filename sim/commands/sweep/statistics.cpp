@@ -43,7 +43,7 @@ SampleSummary summarize_sample(std::vector<double> values) {
   summary.mean /= count;
   double squares = 0;
   for (const double value : values) squares = std::fma(value - summary.mean, value - summary.mean, squares);
-  std::sort(values.begin(), values.end());
+  std::ranges::sort(values);
   summary.min = values.front();
   summary.max = values.back();
   summary.median = median_of_sorted(values);

@@ -55,7 +55,7 @@ void add_properties_files(const SweepDefinition& sweep, const std::string& folde
       if (outside != (path.is_absolute() || *path.begin() == "..")) continue;
       std::string name = printable_line((outside ? path.filename() : path).string());
       const auto has_name = [&](const SweepInput& input) { return input.name == "scenario/" + name; };
-      while (std::any_of(inputs.begin(), inputs.end(), has_name)) name.insert(0, "other-");
+      while (std::ranges::any_of(inputs, has_name)) name.insert(0, "other-");
       inputs.push_back({"scenario/" + name, text});
     }
 }

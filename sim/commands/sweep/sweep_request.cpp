@@ -45,7 +45,7 @@ class RequestReader {
  private:
   bool is_assigned(const std::vector<std::string>& assignments, const std::string& key) const {
     const std::string path = full_path(root_, key);
-    return std::any_of(assignments.begin(), assignments.end(), [&](const std::string& assignment) {
+    return std::ranges::any_of(assignments, [&](const std::string& assignment) {
       return full_path(root_, assigned_path(assignment)) == path;
     });
   }
@@ -59,7 +59,7 @@ class RequestReader {
     const std::vector<std::string> known{"vary", "seeds", "baseline"};
     if (!section.is_map()) diagnostics_.error(section.place, "'sweep' must be a map with 'vary' or 'seeds'");
     for (const Field& field : section.fields)
-      if (std::find(known.begin(), known.end(), field.key) == known.end())
+      if (!std::ranges::contains(known, field.key))
         diagnostics_.error(field.place, "unknown key " + in_quotes(field.key) + " in sweep" + hint(field.key, known));
   }
 
@@ -73,8 +73,8 @@ class RequestReader {
 
   void add_axis(const std::string& key, const Node& values, const Place& place) {
     const std::string path = full_path(root_, key);
-    const bool repeated = std::any_of(sweep_.axes.begin(), sweep_.axes.end(),
-                                      [&](const SweepAxis& axis) { return axis.name == path && path != kVariantAxis; });
+    const bool repeated = std::ranges::any_of(
+        sweep_.axes, [&](const SweepAxis& axis) { return axis.name == path && path != kVariantAxis; });
     if (repeated || is_assigned(request_.sets, path))
       diagnostics_.error(place, "another --vary or --set option has the same path; remove one");
     sweep_.axes.push_back(read_axis(path, values, place, diagnostics_));

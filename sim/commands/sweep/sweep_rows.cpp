@@ -7,6 +7,7 @@
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/commands/sweep/unit_number.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/run/figures/figure_comparison.hpp"
 
 namespace kafkasim::sim {
@@ -58,16 +59,13 @@ std::string client_text(const SweepMetric& metric) {
                                                     : metric.client;
 }
 
-void add_item(std::string& list, const char* separator, const std::string& item) {
-  list += (list.empty() ? "" : separator) + item;
-}
-
 std::string cell_heading(const SweepDefinition& sweep, std::size_t cell) {
   const TextRow settings = setting_texts(sweep, cell);
-  std::string heading;
+  std::vector<std::string> parts;
   for (std::size_t i = 0; i < settings.size(); ++i)
-    if (sweep.axes[i].values.size() > 1) add_item(heading, ", ", printable_line(settings[i]));
-  return heading;
+    if (sweep.axes[i].values.size() > 1) parts.push_back(printable_line(settings[i]));
+  std::erase(parts, "");
+  return joined(parts, ", ");
 }
 
 class FigureSelector {
@@ -77,9 +75,10 @@ class FigureSelector {
 
   FigureSelection select() {
     for (const FigureRow& row : figure_rows()) add_figure(row);
-    if (!zeros_.empty()) selection_.notes.push_back("0 in every run: " + zeros_ + ".");
-    if (!similar_.empty()) selection_.notes.push_back("Similar in all cells: " + similar_ + ".");
-    if (!folded_.empty()) selection_.notes.push_back("Only the client with the highest mean: " + folded_ + ".");
+    if (!zeros_.empty()) selection_.notes.push_back("0 in every run: " + joined(zeros_, "; ") + ".");
+    if (!similar_.empty()) selection_.notes.push_back("Similar in all cells: " + joined(similar_, "; ") + ".");
+    if (!folded_.empty())
+      selection_.notes.push_back("Only the client with the highest mean: " + joined(folded_, "; ") + ".");
     return std::move(selection_);
   }
 
@@ -119,21 +118,21 @@ class FigureSelector {
     if (!all_ && rows.size() - first > kMaxSeparateClients) {
       rows.resize(first);
       rows.push_back(worst);
-      add_item(folded_, "; ", label);
+      folded_.push_back(label);
     }
     if (other == nullptr || others.high < 0) return;
     if (rows.size() > first) label += " (other clients)";
-    if (others.high == 0) return add_item(zeros_, "; ", label);
+    if (others.high == 0) return zeros_.push_back(label);
     const std::string low = metric_value_text(*other, others.low), high = metric_value_text(*other, others.high);
     const bool is_close = others.high - others.low <= others.high / 20;
-    add_item(similar_, "; ", label + " " + (low == high ? "" : is_close ? "~" : low + " to ") + high);
+    similar_.push_back(label + " " + (low == high ? "" : is_close ? "~" : low + " to ") + high);
   }
 
   const SweepDefinition& sweep_;
   const SweepSummary& summary_;
   bool all_, with_waits_;
   FigureSelection selection_;
-  std::string zeros_, similar_, folded_;  // lists of labels
+  std::vector<std::string> zeros_, similar_, folded_;  // labels
 };
 
 }  // namespace
@@ -169,12 +168,12 @@ PrintedTable table_of_means(const SweepDefinition& sweep, const SweepSummary& su
                             const std::vector<std::size_t>& metrics, bool plain) {
   PrintedTable table{sweep.seeds() == 1 ? say("summary.measurements") : "Mean of " + counted(sweep.seeds(), "seed"),
                      {}};
-  std::string saturated;
+  std::vector<std::string> saturated;
   for (const CellSummary& cell : summary.cells) {
     table.columns.push_back(cell_heading(sweep, cell.cell));
-    if (cell.saturated_runs > 0) add_item(saturated, "; ", summary.cells.size() > 1 ? table.columns.back() : "yes");
+    if (cell.saturated_runs > 0) saturated.push_back(summary.cells.size() > 1 ? table.columns.back() : "yes");
   }
-  if (!saturated.empty()) table.notes.push_back("saturated: " + saturated);
+  if (!saturated.empty()) table.notes.push_back("saturated: " + joined(saturated, "; "));
   for (const std::size_t index : metrics) {
     const SweepMetric& metric = sweep.metrics[index];
     const FigureRow& row = row_of(metric.figure == Figure::none ? Figure::shown : metric.figure);

@@ -63,8 +63,8 @@ std::vector<MetricSource> metric_sources(const Scenario& scenario, Diagnostics& 
 
 bool is_pipeline_producer(const Scenario& scenario, ClientRole role, const std::string& client) {
   return role == ClientRole::producer &&
-         std::any_of(scenario.producers.begin(), scenario.producers.end(),
-                     [&client](const ProducerSpec& producer) { return producer.pipeline == client; });
+         std::ranges::any_of(scenario.producers,
+                             [&client](const ProducerSpec& producer) { return producer.pipeline == client; });
 }
 
 void add_figure_metrics(const Scenario& scenario, ClientRole role, const std::string& process, SweepUse use,

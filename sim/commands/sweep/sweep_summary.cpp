@@ -42,10 +42,10 @@ MetricSummary summarize_metric(const SweepMetric& metric, std::vector<double> va
     summary.below += difference < 0 ? 1 : 0;
   }
   for (const std::vector<double>* runs : {&std::as_const(values), &baseline})
-    if (std::count(runs->begin(), runs->end(), kNotRecoveredMillis) > 0) differences.clear();
+    if (std::ranges::contains(*runs, kNotRecoveredMillis)) differences.clear();
   summary.differences = summarize_sample(std::move(differences));
   std::erase_if(values, [](double value) { return std::isnan(value); });
-  const auto zeros = static_cast<std::size_t>(std::count(values.begin(), values.end(), 0.0));
+  const auto zeros = static_cast<std::size_t>(std::ranges::count(values, 0.0));
   summary.values = summarize_sample(std::move(values));
   if (metric.name == kFailedMetric && summary.values.count > 0) {
     const ConfidenceInterval share = binomial_interval(summary.values.count - zeros, summary.values.count);

@@ -4,11 +4,14 @@
 #include <cmath>
 #include <map>
 
+#include <fmt/format.h>
+
 #include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/sweep_rows.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/command_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/table_layout.hpp"
@@ -23,20 +26,19 @@ constexpr std::size_t kMaxCellColumns = 12;  // with more cells, each figure get
 std::string cell_set_text(const SweepDefinition& sweep, const std::vector<std::size_t>& cells) {
   if (cells.size() == 1) return sweep.cell_text(cells.front());
   const std::vector<std::size_t> first = sweep.coordinates(cells.front());
-  std::string shared;
+  std::vector<std::string> shared;
   std::size_t matching = sweep.cells();
   for (std::size_t axis = 0; axis < first.size(); ++axis) {
     const auto differs = [&](std::size_t cell) { return sweep.coordinates(cell)[axis] != first[axis]; };
-    if (sweep.axes[axis].values.size() == 1 || std::any_of(cells.begin(), cells.end(), differs)) continue;
-    shared += (shared.empty() ? "" : ", ") + sweep.assignments(cells.front())[axis];
+    if (sweep.axes[axis].values.size() == 1 || std::ranges::any_of(cells, differs)) continue;
+    shared.push_back(sweep.assignments(cells.front())[axis]);
     matching /= sweep.axes[axis].values.size();
   }
-  if (matching == cells.size()) return "the " + counted(cells.size(), "cell") + " with " + shared;
-  std::string list;
-  for (std::size_t i = 0; i < std::min(cells.size(), kMaxListedItems); ++i)
-    list += (i == 0 ? "" : "; ") + sweep.cell_text(cells[i]);
-  if (cells.size() > kMaxListedItems) list += "; and " + std::to_string(cells.size() - kMaxListedItems) + " more";
-  return counted(cells.size(), "cell") + " (" + list + ")";
+  if (matching == cells.size()) return "the " + counted(cells.size(), "cell") + " with " + joined(shared, ", ");
+  std::vector<std::string> list;
+  for (std::size_t i = 0; i < std::min(cells.size(), kMaxListedItems); ++i) list.push_back(sweep.cell_text(cells[i]));
+  if (cells.size() > kMaxListedItems) list.push_back(fmt::format("and {} more", cells.size() - kMaxListedItems));
+  return counted(cells.size(), "cell") + " (" + joined(list, "; ") + ")";
 }
 
 std::string margin_text(const SweepMetric& metric, const SampleSummary& sample) {
@@ -55,8 +57,7 @@ TextRow metric_row(const SweepDefinition& sweep, const CellSummary& cell, std::s
   if (differences.count > 0) {
     row.push_back((differences.mean > 0 ? "+" : "") + metric_value_text(metric, differences.mean));
     row.push_back(margin_text(metric, differences));
-    row.push_back(std::to_string(above) + "/" + std::to_string(differences.count - above - below) + "/" +
-                  std::to_string(below));
+    row.push_back(fmt::format("{}/{}/{}", above, differences.count - above - below, below));
   }
   row.resize(sweep.axes.size() + 7);
   std::string note;
@@ -77,8 +78,8 @@ std::string metric_text(const SweepDefinition& sweep, const SweepSummary& summar
                               (metric_after_start_up(sweep, summary, index) ? kIncludingStartUp : "");
   const SampleSummary& first = summary.cells.front().metrics[index].values;
   const auto everywhere = [&](const auto& condition) {
-    return std::all_of(summary.cells.begin(), summary.cells.end(),
-                       [&](const CellSummary& cell) { return condition(cell.metrics[index].values); });
+    return std::ranges::all_of(summary.cells,
+                               [&](const CellSummary& cell) { return condition(cell.metrics[index].values); });
   };
   if (everywhere([](const SampleSummary& values) { return values.count == 0; }))
     return heading + ": no value in any run\n";
@@ -120,8 +121,8 @@ std::string expectations_text(const SweepDefinition& sweep, const SweepSummary& 
   if (table.empty()) return "";
   std::string text = "\n  " + style(Colour::bold, "expectations") + "\n" + table;
   for (const auto& [expectation, runs] : summary.failures)
-    text +=
-        "    " + style(Colour::red, "FAIL") + " in " + counted(runs, "run") + ": " + printable_line(expectation) + "\n";
+    text += fmt::format("    {} in {}: {}\n", style(Colour::red, "FAIL"), counted(runs, "run"),
+                        printable_line(expectation));
   return text;
 }
 
@@ -139,8 +140,7 @@ std::string explanation_text(const SweepDefinition& sweep, const SweepSummary& s
   if (shows_difference)
     text += " A difference is from the run with " + joined(baseline) +
             " and the same seed. +/=/- counts the seeds with a higher, equal and lower value.";
-  if (std::any_of(summary.cells.begin(), summary.cells.end(),
-                  [](const CellSummary& cell) { return cell.saturated_runs > 0; }))
+  if (std::ranges::any_of(summary.cells, [](const CellSummary& cell) { return cell.saturated_runs > 0; }))
     text +=
         " In a saturated run, a producer was blocked or stopped and did not send all its records. The latency "
         "does not include those records.";
@@ -157,8 +157,7 @@ std::string command_lines(const std::string& command, const Terminal& terminal) 
 }
 
 std::string plan_text(const SweepDefinition& sweep, const Terminal& terminal) {
-  std::string size = counted(sweep.seeds(), "seed") + " (" + std::to_string(sweep.first_seed) + ".." +
-                     std::to_string(sweep.last_seed) + ")";
+  std::string size = fmt::format("{} ({}..{})", counted(sweep.seeds(), "seed"), sweep.first_seed, sweep.last_seed);
   if (sweep.boundary)
     size = "Boundary search with " + size;
   else
@@ -244,13 +243,15 @@ std::string run_diagnostics_text(const SweepDefinition& sweep, const SweepSummar
                                  const std::string& scenario) {
   std::string text;
   for (const auto& [key, runs] : summary.warnings)
-    text += "kafkasim: warning in " + counted(runs.count, "run") + ": " + printable_line(runs.first.warnings.at(key)) +
-            "\n  replay: kafkasim run " + scenario + sweep.run_options(runs.first.cell, runs.first.seed) + "\n";
+    text += fmt::format("kafkasim: warning in {}: {}\n  replay: kafkasim run {}{}\n", counted(runs.count, "run"),
+                        printable_line(runs.first.warnings.at(key)), scenario,
+                        sweep.run_options(runs.first.cell, runs.first.seed));
   for (const auto& [status, runs] : summary.statuses)
     if (status == RunStatus::stalled || status == RunStatus::broken)
-      text += std::string{status == RunStatus::broken ? "kafkasim: internal error in " : "kafkasim: error in "} +
-              counted(runs.count, "run") + ": " + printable(runs.first.error) + "\n  replay: kafkasim run " + scenario +
-              sweep.run_options(runs.first.cell, runs.first.seed) + "\n";
+      text += fmt::format("{}{}: {}\n  replay: kafkasim run {}{}\n",
+                          status == RunStatus::broken ? "kafkasim: internal error in " : "kafkasim: error in ",
+                          counted(runs.count, "run"), printable(runs.first.error), scenario,
+                          sweep.run_options(runs.first.cell, runs.first.seed));
   return text;
 }
 

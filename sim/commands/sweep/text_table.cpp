@@ -36,7 +36,7 @@ TextRow axis_headings(const SweepDefinition& sweep) {
   }
   TextRow headings = endings;
   for (std::size_t i = 0; i < endings.size(); ++i)
-    if (std::count(endings.begin(), endings.end(), endings[i]) > 1) headings[i] = sweep.axes[i].name;
+    if (std::ranges::count(endings, endings[i]) > 1) headings[i] = sweep.axes[i].name;
   return headings;
 }
 

@@ -98,7 +98,7 @@ double SweepQuantity::relative_range() const {
 }
 
 bool SweepQuantity::has_values() const {
-  return std::any_of(cells.begin(), cells.end(), [](const auto& cell) { return cell.has_value(); });
+  return std::ranges::any_of(cells, [](const auto& cell) { return cell.has_value(); });
 }
 
 bool SweepQuantity::varies(const SweepDefinition& sweep) const {

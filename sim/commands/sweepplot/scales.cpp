@@ -45,7 +45,7 @@ Scale setting_scale(const SweepDefinition& sweep, std::size_t axis) {
   std::vector<Tick> ticks;
   for (const SweepValue& value : setting.values)
     if (value.number) ticks.push_back({*value.number, value.text});
-  std::stable_sort(ticks.begin(), ticks.end(), [](const Tick& a, const Tick& b) { return a.at < b.at; });
+  std::ranges::stable_sort(ticks, [](const Tick& a, const Tick& b) { return a.at < b.at; });
   const double low = ticks.front().at, high = ticks.back().at;
   const std::string name = axis_headings(sweep)[axis];
   if (low > 0 && high >= 16 * low && ticks[ticks.size() / 2].at < 0.3 * high) {
@@ -56,7 +56,7 @@ Scale setting_scale(const SweepDefinition& sweep, std::size_t axis) {
     for (std::size_t i = 0; i < ticks.size(); i += stride) scale.axis.ticks.push_back(ticks[i]);
     return scale;
   }
-  const bool whole = std::all_of(ticks.begin(), ticks.end(), [](const Tick& t) { return t.at == std::floor(t.at); });
+  const bool whole = std::ranges::all_of(ticks, [](const Tick& t) { return t.at == std::floor(t.at); });
   return linear_scale(low, high, name, setting_unit(setting), whole);
 }
 

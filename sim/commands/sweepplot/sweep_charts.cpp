@@ -106,7 +106,7 @@ void enlarge_covered_markers(Slide& chart) {
 
 void explain_hollow_points(Slide& chart) {
   const std::vector<Curve>& curves = chart.panels[0].curves;
-  if (std::any_of(curves.begin(), curves.end(), [](const Curve& curve) { return curve.kind == SweepStroke::hollow; }))
+  if (std::ranges::any_of(curves, [](const Curve& curve) { return curve.kind == SweepStroke::hollow; }))
     chart.legend.push_back({SweepStroke::hollow_key, Palette::black, "saturated: a producer is below its rate"});
 }
 
@@ -156,17 +156,17 @@ std::vector<SweepChart> line_charts(const SweepDefinition& sweep, const SweepQua
   std::vector<CellLine> lines = lines_along(sweep, axis);
   // If all lines fit one slide, a line has the same colour in every picture.
   const std::vector<CellLine> all_lines = lines;
-  std::erase_if(lines, [&](const CellLine& line) { return std::none_of(line.begin(), line.end(), is_drawn); });
+  std::erase_if(lines, [&](const CellLine& line) { return std::ranges::none_of(line, is_drawn); });
   std::vector<SweepChart> charts;
   for (const std::span<const CellLine> slide : slides_of(lines, kLinesPerSlide)) {
     SweepChart& result = charts.emplace_back(blank);
-    const bool values_only = std::any_of(slide.begin(), slide.end(), [&](const CellLine& line) {
+    const bool values_only = std::ranges::any_of(slide, [&](const CellLine& line) {
       return text_width(varying_text(sweep, setting_texts(sweep, line[0]), axis)) > kMaxLineLabelWidth;
     });
     if (values_only)
       append_part(result.chart.remark, "; ", "lines: " + varying_text(sweep, axis_headings(sweep), axis));
     for (std::size_t i = 0; i < slide.size(); ++i) {
-      const auto number = std::find(all_lines.begin(), all_lines.end(), slide[i]) - all_lines.begin();
+      const auto number = std::ranges::find(all_lines, slide[i]) - all_lines.begin();
       const int colour =
           all_lines.size() == 1
               ? quantity_colour(quantity)
@@ -287,9 +287,8 @@ TextLabel label_beside(const Slide& chart, const ConfidenceInterval& range, doub
 std::vector<CellLine> lines_along(const SweepDefinition& sweep, std::size_t axis) {
   const std::vector<SweepValue>& values = sweep.axes[axis].values;
   std::vector<std::size_t> order(values.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::stable_sort(order.begin(), order.end(),
-                   [&](std::size_t a, std::size_t b) { return values[a].number < values[b].number; });
+  std::ranges::iota(order, std::size_t{0});
+  std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) { return values[a].number < values[b].number; });
   std::vector<CellLine> lines;
   for (std::size_t cell = 0; cell < sweep.cells(); ++cell) {
     std::vector<std::size_t> coordinates = sweep.coordinates(cell);

@@ -6,7 +6,6 @@
 #include <cmath>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/sweep_rows.hpp"
@@ -87,7 +86,8 @@ std::string summary_label(const std::string& expression) {
       (metric == row.source.name && word == row.source.word && row.kind != RowKind::peak))
     return label;
   if (expression.starts_with("max(committed_lag(") || expression.starts_with("max(lag(")) return label;
-  if (word.empty() || !has_element(std::array{"latency", "first_delivery", "end_to_end", "time_to_processed"}, metric))
+  if (word.empty() ||
+      !std::ranges::contains(std::array{"latency", "first_delivery", "end_to_end", "time_to_processed"}, metric))
     return "";
   // Unlike the figure "send to delivery", end_to_end() counts redeliveries.
   return (metric == "end_to_end" ? "send to any delivery" : label.substr(0, label.rfind(", "))) + ", " +

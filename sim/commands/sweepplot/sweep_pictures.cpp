@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/commands/sweepplot/sweep_overview.hpp"
+#include "sim/common/util/strings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -53,8 +56,8 @@ class PictureSelection {
       for (const std::size_t metric : metrics) add_further_charts(metric);
     }
     if (omitted_ > 0)
-      pictures_.notes.push_back("left out " + counted(omitted_, "picture") + " after the first " +
-                                std::to_string(kMaxSweepPictures) + "; sweep fewer values or metrics to see them");
+      pictures_.notes.push_back(fmt::format("left out {} after the first {}; sweep fewer values or metrics to see them",
+                                            counted(omitted_, "picture"), kMaxSweepPictures));
     return std::move(pictures_);
   }
 
@@ -78,11 +81,11 @@ class PictureSelection {
     }
     if (varying.empty()) return constant;
     // A metric that changes by only a few percent is not the main result.
-    std::stable_partition(varying.begin(), varying.end(),
-                          [&](std::size_t i) { return estimates_.means[i].relative_range() > 0.1; });
-    std::string names;
-    for (const std::size_t i : constant) names += (names.empty() ? "" : ", ") + estimates_.means[i].metric.name;
-    if (!names.empty()) pictures_.notes.push_back("no picture of the metrics that are equal in all cells: " + names);
+    std::ranges::stable_partition(varying, [&](std::size_t i) { return estimates_.means[i].relative_range() > 0.1; });
+    std::vector<std::string> names;
+    for (const std::size_t i : constant) names.push_back(estimates_.means[i].metric.name);
+    if (!names.empty())
+      pictures_.notes.push_back("no picture of the metrics that are equal in all cells: " + joined(names, ", "));
     return varying;
   }
 

@@ -8,7 +8,6 @@
 #include <optional>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "sim/commands/whatif/design_values.hpp"
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/commands/whatif/fix_table.hpp"
@@ -41,7 +40,7 @@ const Entry* move_with_lowest_throttle(const Scenario& scenario) {
 std::string path_name(const Scenario& scenario, const Entry& entry) {
   if (!entry.id.empty()) return entry.id;
   const auto on_its_line = [&](const Entry& other) { return other.place.line == entry.place.line; };
-  const bool alone = std::count_if(scenario.timeline.begin(), scenario.timeline.end(), on_its_line) == 1;
+  const bool alone = std::ranges::count_if(scenario.timeline, on_its_line) == 1;
   return alone && entry.place.line > 0 ? "line-" + std::to_string(entry.place.line) : "";
 }
 
@@ -67,7 +66,7 @@ PlaceholderValues timeline_placeholders(const Scenario& scenario) {
 
 std::string first_group_of(const std::string& topic, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers)
-    if (has_element(group.topics, topic)) return group.name;
+    if (std::ranges::contains(group.topics, topic)) return group.name;
   return "";
 }
 
@@ -146,8 +145,7 @@ class Placeholders {
  private:
   void find_entries(const Scenario& scenario) {
     for (const Entry& entry : scenario.timeline)
-      if (verbs::is_rolling_restart(entry) && !entry.targets.empty() &&
-          entry.targets.front().text.find("broker") != std::string::npos)
+      if (verbs::is_rolling_restart(entry) && !entry.targets.empty() && entry.targets.front().text.contains("broker"))
         rolling_restart_ = path_name(scenario, entry);
       else if (verbs::is_rolling_restart(entry))
         deployment_ = path_name(scenario, entry);
@@ -247,14 +245,16 @@ class Placeholders {
     return "";
   }
   bool shares_topic(const ProducerSpec& producer) const {
-    return std::any_of(producer.topics.begin(), producer.topics.end(),
-                       [&](const std::string& topic) { return has_element(group_->topics, topic); });
+    return std::ranges::any_of(producer.topics,
+                               [&](const std::string& topic) { return std::ranges::contains(group_->topics, topic); });
   }
   // The name of a topic that has no producer, and so can serve as a dead letter topic.
   std::string unused_topic() const {
     for (const TopicSpec& topic : *topics_) {
-      const auto writes = [&](const ProducerSpec& producer) { return has_element(producer.topics, topic.name); };
-      if (std::none_of(producers_->begin(), producers_->end(), writes)) return topic.name;
+      const auto writes = [&](const ProducerSpec& producer) {
+        return std::ranges::contains(producer.topics, topic.name);
+      };
+      if (std::ranges::none_of(*producers_, writes)) return topic.name;
     }
     return "";
   }
@@ -290,7 +290,7 @@ class Placeholders {
   }
   std::string shorter_processing_time() const {
     // A change of the group's processing time does not reach members that set their own.
-    const bool overridden = std::any_of(group_->members.begin(), group_->members.end(), [&](const MemberSpec& member) {
+    const bool overridden = std::ranges::any_of(group_->members, [&](const MemberSpec& member) {
       return member.process.first != group_->prototype.process.first;
     });
     const std::int64_t work = group_->members.empty() || overridden ? 0 : group_->members.front().process.first;
@@ -454,7 +454,7 @@ std::vector<ConfigChange> applicable_changes(const std::vector<FixRow>& rows, co
     const auto is_same = [&](const ConfigChange& other) {
       return other.set == change->set && other.prerequisite == change->prerequisite;
     };
-    if (change && std::none_of(changes.begin(), changes.end(), is_same)) changes.push_back(std::move(*change));
+    if (change && std::ranges::none_of(changes, is_same)) changes.push_back(std::move(*change));
   }
   return changes;
 }
@@ -471,8 +471,8 @@ std::vector<ConfigChange> further_values(const ConfigChange& change, const Findi
   };
   std::vector<ConfigChange> further = applicable_changes(all_fix_rows(), finding, symptom, scenario);
   std::erase_if(further, [&](const ConfigChange& other) { return distance(other) <= 0; });
-  std::stable_sort(further.begin(), further.end(),
-                   [&](const ConfigChange& a, const ConfigChange& b) { return distance(a) < distance(b); });
+  std::ranges::stable_sort(further,
+                           [&](const ConfigChange& a, const ConfigChange& b) { return distance(a) < distance(b); });
   for (ConfigChange& other : further) {
     if (!other.prerequisite.empty()) continue;
     other.prerequisite = change.prerequisite;

@@ -1,5 +1,6 @@
 #include "sim/commands/whatif/conflicting_keys.hpp"
 
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -8,14 +9,15 @@ std::string ConflictingKeys::removal() const {
   if (keys.empty()) return "";
   if (keys.size() == 1) return owner + "." + keys.front() + "=null";
   const std::string name{section};
-  std::string inside, outside;
+  std::vector<std::string> inside;
+  std::string outside;
   for (const std::string& key : keys)
     if (key.starts_with(name + "."))
-      inside += (inside.empty() ? "" : ", ") + key.substr(name.size() + 1) + ": null";
+      inside.push_back(key.substr(name.size() + 1) + ": null");
     else
       outside = key + ": null";
-  if (outside.empty()) return owner + "." + name + "={ " + inside + " }";
-  return owner + "={ " + name + ": { " + inside + " }, " + outside + " }";
+  if (outside.empty()) return owner + "." + name + "={ " + joined(inside, ", ") + " }";
+  return owner + "={ " + name + ": { " + joined(inside, ", ") + " }, " + outside + " }";
 }
 
 ConflictingKeys conflicting_keys(const std::string& set, const Scenario& scenario) {

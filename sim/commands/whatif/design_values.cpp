@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/commands/whatif/effective_settings.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/run/world/traffic.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -23,10 +24,9 @@ std::set<std::string> racks_of(const ClusterSpec& cluster) {
   return racks;
 }
 
-std::string comma_list(const std::set<std::string>& names) {
-  std::string list;
-  for (const std::string& name : names) list += (list.empty() ? "" : ", ") + name;
-  return list;
+std::string rack_list(std::set<std::string> racks) {
+  racks.erase("");
+  return "[" + joined(racks, ", ") + "]";
 }
 
 bool is_tiny_transaction(std::int64_t records) {
@@ -58,10 +58,9 @@ void add_design_values(const ProducerSpec& producer, const Scenario& scenario, P
   const std::string name = without_instance(producer.name);
   const PartitionChoice::Kind choice = producer.partition.kind;
   // With other partitions, the records that a group selects by their offsets might not exist.
-  const bool needs_offsets =
-      std::any_of(scenario.consumers.begin(), scenario.consumers.end(), [](const GroupSpec& group) {
-        return !group.prototype.slow.records.places.empty() || !group.prototype.failure.records.places.empty();
-      });
+  const bool needs_offsets = std::ranges::any_of(scenario.consumers, [](const GroupSpec& group) {
+    return !group.prototype.slow.records.places.empty() || !group.prototype.failure.records.places.empty();
+  });
   if ((choice == PartitionChoice::Kind::fixed || choice == PartitionChoice::Kind::round_robin) && !needs_offsets)
     values["unhashed"] = name;
   // The default partitioner of sarama is not sticky, so it changes nothing for records without keys.
@@ -93,9 +92,9 @@ std::string own_group_ids(const GroupSpec& group) {
     if (application.name != group.name) leaving.push_back(application.name);
   if (leaving.size() == group.applications.size()) leaving.erase(leaving.begin());
   if (leaving.size() == 1) return "." + leaving.front() + ".group=" + leaving.front();
-  std::string map;
-  for (const std::string& name : leaving) map += (map.empty() ? "" : ", ") + name + ": { group: " + name + " }";
-  return "={ " + map + " }";
+  std::vector<std::string> entries;
+  for (const std::string& name : leaving) entries.push_back(name + ": { group: " + name + " }");
+  return "={ " + joined(entries, ", ") + " }";
 }
 
 void add_design_values(const GroupSpec& group, const Scenario& scenario, PlaceholderValues& values) {
@@ -111,7 +110,7 @@ void add_design_values(const GroupSpec& group, const Scenario& scenario, Placeho
   if (member.workers.threads > 0) values["4 threads"] = std::to_string(4 * member.workers.threads);
   values["its rack"] = member.rack;
   if (!member.rack.empty() && racks_of(scenario.cluster).size() > 1)
-    values["all racks"] = "[" + comma_list(racks_of(scenario.cluster)) + "]";
+    values["all racks"] = rack_list(racks_of(scenario.cluster));
   if (member.config.heartbeats_between_records)
     values["long session"] =
         std::to_string(std::max(longest_busy_time(group, scenario), member.config.session_timeout) / 1s * 2000);
@@ -131,7 +130,7 @@ void add_design_values(const GroupSpec& group, const Scenario& scenario, Placeho
 // Moves each follower that shares its rack with another replica to a rack without one.
 void spread_across_racks(std::vector<int>& replicas, const ClusterSpec& cluster) {
   const auto replicas_in = [&](const std::string& rack) {
-    return std::count_if(replicas.begin(), replicas.end(), [&](int id) { return cluster.racks.at(id) == rack; });
+    return std::ranges::count_if(replicas, [&](int id) { return cluster.racks.at(id) == rack; });
   };
   for (std::size_t i = 1; i < replicas.size(); ++i)
     for (const auto& [broker, rack] : cluster.racks)
@@ -147,7 +146,7 @@ struct TopicTraffic {
 TopicTraffic topic_traffic(const std::string& topic, const Scenario& scenario) {
   TopicTraffic traffic;
   for (const ProducerSpec& producer : scenario.producers) {
-    if (std::find(producer.topics.begin(), producer.topics.end(), topic) == producer.topics.end()) continue;
+    if (!std::ranges::contains(producer.topics, topic)) continue;
     const std::int64_t records = producer.rate.per_1000s / std::ssize(producer.topics);
     traffic.records_per_1000s += records;
     traffic.bytes_per_s += records / 1000 * producer.value_size.first;
@@ -217,7 +216,7 @@ std::string three_racks(const ClusterSpec& cluster) {
   std::set<std::string> racks = racks_of(cluster);
   if (racks.empty() || racks.size() > 2) return "";
   for (char name = 'a'; racks.size() < 3; ++name) racks.insert(std::string{name});
-  return "[" + comma_list(racks) + "]";
+  return rack_list(racks);
 }
 
 }  // namespace
@@ -237,11 +236,11 @@ PlaceholderValues design_values(const Scenario& scenario, const ProducerSpec* pr
 std::string own_group_for(const std::string& quiet, const GroupSpec& group, const Scenario& scenario) {
   constexpr std::int64_t kTimesTheRecords = 10;
   const MemberSpec& member = group.prototype;
-  std::string others;
+  std::vector<std::string> others;
   std::int64_t busy = 0;
   for (const std::string& topic : group.topics) {
     if (topic == quiet) continue;
-    others += (others.empty() ? "" : ", ") + topic;
+    others.push_back(topic);
     busy += topic_traffic(topic, scenario).records_per_1000s;
   }
   const std::int64_t own = topic_traffic(quiet, scenario).records_per_1000s;
@@ -250,7 +249,8 @@ std::string own_group_for(const std::string& quiet, const GroupSpec& group, cons
     return "";
   const std::int64_t micros = member.process.first / 1000;
   return "{ " + group.name + ": { topics: [" + quiet + "] }, " + group.name + std::string{kBusyGroupSuffix} +
-         ": { topics: [" + others + "]" + (member.config.client.is_librdkafka() ? ", client: librdkafka" : "") +
+         ": { topics: [" + joined(others, ", ") + "]" +
+         (member.config.client.is_librdkafka() ? ", client: librdkafka" : "") +
          (group.members.size() > 1 ? ", members: " + std::to_string(group.members.size()) : "") +
          ", process: " + (micros % 1000 == 0 ? std::to_string(micros / 1000) + "ms" : std::to_string(micros) + "us") +
          " } }";
@@ -261,7 +261,7 @@ std::vector<std::vector<int>> filled_assignment(const TopicSpec& topic, std::siz
   std::vector<std::vector<int>> assignment = topic.assignment;
   for (std::vector<int>& brokers : assignment)
     for (int id = cluster.first_broker; id <= last_broker && brokers.size() < replicas; ++id)
-      if (std::find(brokers.begin(), brokers.end(), id) == brokers.end()) brokers.push_back(id);
+      if (!std::ranges::contains(brokers, id)) brokers.push_back(id);
   return assignment;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/record/result/symptom_kind.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -14,8 +15,7 @@ namespace kafkasim::sim {
 namespace {
 
 std::string setting_value(const SettingValues& values, std::string_view name) {
-  const auto found =
-      std::find_if(values.begin(), values.end(), [&](const auto& setting) { return setting.first == name; });
+  const auto found = std::ranges::find_if(values, [&](const auto& setting) { return setting.first == name; });
   return found == values.end() ? "" : found->second;
 }
 
@@ -77,13 +77,9 @@ std::string hardware_value(std::string_view path, const ClusterSpec& cluster) {
 }  // namespace
 
 std::string assignment_text(const std::vector<std::vector<int>>& partitions) {
-  std::string text;
-  for (const std::vector<int>& replicas : partitions) {
-    std::string list;
-    for (const int id : replicas) list += (list.empty() ? "" : ", ") + std::to_string(id);
-    text += (text.empty() ? "[" : ", [") + list + "]";
-  }
-  return "[" + text + "]";
+  std::vector<std::string> lists;
+  for (const std::vector<int>& replicas : partitions) lists.push_back("[" + joined(replicas, ", ") + "]");
+  return "[" + joined(lists, ", ") + "]";
 }
 
 std::optional<SettingPath> changed_setting(std::string_view set) {
@@ -101,13 +97,13 @@ bool follow_timeline(std::string& set, const Scenario& scenario) {
     const std::span<const SettingText> settings = entry.action().new_settings();
     const bool topic = change != nullptr &&
                        (owner == "topics." + change->topic.name || owner == "consumers." + change->group) &&
-                       std::find(change->settings.begin(), change->settings.end(), name) != change->settings.end();
+                       std::ranges::contains(change->settings, name);
     const bool client =
-        std::any_of(entry.targets.begin(), entry.targets.end(),
-                    [&](const Target& target) {
-                      return owner == "producers." + target.name || owner == "consumers." + target.name;
-                    }) &&
-        std::any_of(settings.begin(), settings.end(), [&](const SettingText& setting) { return setting.name == name; });
+        std::ranges::any_of(entry.targets,
+                            [&](const Target& target) {
+                              return owner == "producers." + target.name || owner == "consumers." + target.name;
+                            }) &&
+        std::ranges::any_of(settings, [&](const SettingText& setting) { return setting.name == name; });
     if (topic || client) latest = &entry;
   }
   if (latest == nullptr) return true;

@@ -52,13 +52,13 @@ std::vector<SymptomKind> kinds_of(const MeasuredSymptom& measured, bool too_low)
 }
 
 bool has_any(const Result& result, const std::vector<SymptomKind>& kinds, const std::string& client) {
-  return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
+  return std::ranges::any_of(result.findings, [&](const Finding& finding) {
     const bool counts = severity_of(finding.kind) != SymptomSeverity::delay ||
                         (finding.kind == SymptomKind::lag && finding.scope == Finding::Scope::end_of_run);
     return counts && !is_wrong_count(finding.kind, finding.scope) &&
            (matches_client(finding.client, client) || finding.kind == SymptomKind::lost ||
             finding.kind == SymptomKind::failed) &&
-           std::find(kinds.begin(), kinds.end(), finding.kind) != kinds.end();
+           std::ranges::contains(kinds, finding.kind);
   });
 }
 
@@ -84,7 +84,7 @@ std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom&
 bool timed_out_without_controller(const Result& result, const ExpectationResult& expected) {
   if (!expected.of_call || expected.value != "REQUEST_TIMED_OUT") return false;
   const Finding* outage = select(result, {SymptomKind::controller}).finding;
-  return outage != nullptr && std::any_of(result.story.begin(), result.story.end(), [&](const StoryLine& line) {
+  return outage != nullptr && std::ranges::any_of(result.story, [&](const StoryLine& line) {
            return line.at >= outage->from && line.at < outage->to && line.reasons.size() > 1 &&
                   line.reasons[0].type == ClauseType::error && line.reasons[1].type == ClauseType::no_controller;
          });

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "core/protocol/metadata_records.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/host.hpp"
@@ -17,7 +19,7 @@ using TargetKinds = std::map<std::string, std::vector<std::string>>;
 TargetKinds similar_targets(const Scenario& scenario) {
   TargetKinds kinds;
   const auto add = [&](const std::string& kind, const std::string& name) {
-    if (std::count(kinds[kind].begin(), kinds[kind].end(), name) == 0) kinds[kind].push_back(name);
+    if (!std::ranges::contains(kinds[kind], name)) kinds[kind].push_back(name);
   };
   const ClusterSpec& cluster = scenario.cluster;
   for (int id = cluster.first_broker; id <= cluster.last_broker(); ++id) add("broker", "broker " + std::to_string(id));
@@ -41,7 +43,7 @@ TargetKinds similar_targets(const Scenario& scenario) {
 // The place of the name with which the text ends, as in "leader of orders-0". It is the number of names if none does.
 std::size_t place_of_target(const std::string& text, const std::vector<std::string>& names) {
   const auto is_named = [&](const std::string& name) { return text == name || text.ends_with(" " + name); };
-  return static_cast<std::size_t>(std::find_if(names.begin(), names.end(), is_named) - names.begin());
+  return static_cast<std::size_t>(std::ranges::find_if(names, is_named) - names.begin());
 }
 
 void shift_in_node(Node& node, const TargetKinds& kinds, std::size_t shift) {
@@ -84,7 +86,7 @@ std::set<std::string> fault_targets(const Scenario& scenario, const Result& resu
   for (std::size_t entry = 0; entry < std::min(result.timeline.size(), scenario.timeline.size()); ++entry)
     if (scenario.timeline[entry].verb().fault && scenario.timeline[entry].when.kind != When::Kind::every)
       for (std::size_t host = 0; host < result.timeline[entry].hosts.size(); ++host)
-        targets.insert(std::to_string(entry) + " strikes host " + std::to_string(host));
+        targets.insert(fmt::format("{} strikes host {}", entry, host));
   if (!symptom.finding) return targets;
   for (const std::size_t entry : symptom.finding->entries) {
     if (entry >= result.timeline.size() || scenario.timeline[entry].targets.empty()) continue;
@@ -106,7 +108,7 @@ std::size_t count_target_shifts(const Scenario& scenario, const std::string& exp
   const TargetKinds kinds = similar_targets(scenario);
   for (const auto& [kind, names] : kinds)
     for (const std::string& name : names)
-      if (expectation.find(name) != std::string::npos) return 0;
+      if (expectation.contains(name)) return 0;
   std::size_t most = 1;
   for (const Entry& entry : scenario.timeline)
     for (const Target& target : entry.targets)

@@ -23,8 +23,7 @@ std::optional<std::size_t> last_fault(const Scenario& scenario, const std::vecto
   for (std::size_t i = 0; i < scenario.timeline.size(); ++i) {
     const Entry& entry = scenario.timeline[i];
     const bool fixed = entry.when.kind == When::Kind::at && entry.when.at.low == entry.when.at.high;
-    const bool blamed =
-        needed.empty() || std::find(needed.begin(), needed.end(), entry_text(scenario, entry)) != needed.end();
+    const bool blamed = needed.empty() || std::ranges::contains(needed, entry_text(scenario, entry));
     if (fixed && blamed && entry.verb().time_sensitive && kStart + entry.when.at.low <= symptom_time + 1s) last = i;
   }
   return last;

@@ -1,6 +1,7 @@
 #include "sim/commands/whatif/fix_table.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -621,7 +622,7 @@ std::vector<FixRow> usual_rows(SymptomKind kind) {
 }
 
 std::vector<FixRow> all_fix_rows() {
-  std::vector<FixRow> rows{cause_rows().begin(), cause_rows().end()};
+  std::vector<FixRow> rows{std::from_range, cause_rows()};
   rows.insert(rows.end(), std::begin(kUsualRows), std::end(kUsualRows));
   rows.push_back(kSmallBuffer);
   for (const auto& [symptom, set] : kSymptomRows) rows.push_back({{}, set});
@@ -632,7 +633,7 @@ std::vector<FixRow> all_fix_rows() {
 std::vector<FixRow> rows_for(SymptomKind kind, Cause cause) {
   std::vector<FixRow> rows;
   for (const FixRow& row : cause_rows())
-    if (cause != Cause::unknown && std::count(row.causes.begin(), row.causes.end(), cause) > 0) rows.push_back(row);
+    if (cause != Cause::unknown && std::ranges::contains(row.causes, cause)) rows.push_back(row);
   for (const auto& [symptom, set] : kSymptomRows)
     if (symptom == kind) rows.push_back({{}, set});
   // A smaller buffer makes send() wait, so that no batch expires in it. That only moves a wait into the application.

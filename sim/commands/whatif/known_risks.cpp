@@ -189,7 +189,7 @@ void add_known_risks(ConfigChange& change, const Scenario& scenario) {
   change.growth = std::max(growth_of(change.set, scenario), growth_of(change.prerequisite, scenario));
   if (!change.tradeoff.empty() && replaces_acks_0(change.set, scenario)) {
     change.risks.push_back(std::exchange(change.tradeoff, {}));
-  } else if (change.set.find(kBusyGroupSuffix) != std::string::npos && change.set.starts_with("consumers=")) {
+  } else if (change.set.contains(kBusyGroupSuffix) && change.set.starts_with("consumers=")) {
     change.risks.push_back("risk.own-consumer");
     change.priority = ChangePriority::first;
   } else if (commits_unfinished_work(change.set, scenario)) {
@@ -203,7 +203,7 @@ void add_known_risks(ConfigChange& change, const Scenario& scenario) {
   if (change.set.starts_with("consumers.") && change.risks == std::vector<std::string_view>{"risk.early-retry"})
     change.risks = {"risk.early-refetch"};
   if (change.already_set) change.tradeoff = {};
-  if (change.prerequisite.find("heartbeat.interval.ms=") != std::string::npos) return;  // it only fits the session
+  if (change.prerequisite.contains("heartbeat.interval.ms=")) return;  // it only fits the session
   const RiskRow* second = risk_row(kRiskRows, change.prerequisite, scenario);
   if (second != nullptr && (change.risks.empty() || change.risks.front() != second->message))
     change.risks.push_back(second->message);

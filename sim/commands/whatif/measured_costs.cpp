@@ -83,7 +83,7 @@ std::vector<SummaryValue> worse_values(const Result& before, const Result& after
     if (cost.role != CostRole::place_of_wait || finishes_later(before, after, change.after.client))
       (row.is_problem() ? worse : others).push_back(cost);
   }
-  worse.insert(worse.end(), others.begin(), others.end());
+  worse.append_range(others);
   const auto add = [&](SymptomKind kind, std::int64_t original, std::int64_t value, CostRole role) {
     const bool had_no_records = kind == SymptomKind::latency && original == 0;
     if (!had_no_records && is_clearly_worse(kind, original, value)) worse.push_back({kind, original, value, role});

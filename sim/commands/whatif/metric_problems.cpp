@@ -1,8 +1,8 @@
 #include "sim/commands/whatif/metric_problems.hpp"
 
+#include <algorithm>
 #include <string>
 
-#include "core/base/has_element.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/model/mirror_spec.hpp"
 
@@ -81,14 +81,14 @@ constexpr std::string_view kMetricsWithoutProblem =
     "io_threads_busy disk_busy link_busy bottleneck firing alerts_fired ";
 
 bool lists_metric(std::string_view list, std::string_view metric) {
-  return list.find(" " + std::string{metric} + " ") != std::string_view::npos;
+  return list.contains(" " + std::string{metric} + " ");
 }
 
 }  // namespace
 
 const MetricProblems* problems_of_metric(std::string_view metric, std::span<const std::string_view> words) {
   for (const MetricProblems& row : metric_problem_rows())
-    if (lists_metric(row.metrics, metric) && (row.word.empty() || has_element(words, row.word))) return &row;
+    if (lists_metric(row.metrics, metric) && (row.word.empty() || std::ranges::contains(words, row.word))) return &row;
   // Any other figure measures the kind of its row.
   static const std::vector<MetricProblems> kOfKind = [] {
     std::vector<MetricProblems> rows;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <ranges>
 #include <set>
 #include <string_view>
 
@@ -34,7 +35,7 @@ bool only_delays_a_check(std::string_view name, const std::string& value, const 
 }
 
 bool share_a_topic(const std::vector<std::string>& a, const std::vector<std::string>& b) {
-  return std::find_first_of(a.begin(), a.end(), b.begin(), b.end()) != a.end();
+  return std::ranges::find_first_of(a, b) != a.end();
 }
 
 // Some defaults of librdkafka follow from the other settings. These keep their values.
@@ -67,15 +68,15 @@ class NonDefaultSettings {
 
   std::vector<ConfigChange> resets_for(const Symptom& symptom) {
     for (const ProducerSpec& producer : scenario_.producers)
-      if (matches_client(producer.name, symptom.client)) topics_.insert(producer.topics.begin(), producer.topics.end());
+      if (matches_client(producer.name, symptom.client)) topics_.insert_range(producer.topics);
     for (const GroupSpec& group : scenario_.consumers)
       if (group.name == symptom.client) {
-        topics_.insert(group.topics.begin(), group.topics.end());
+        topics_.insert_range(group.topics);
         const FailureSpec& failure = group.prototype.failure;
         for (const RetryTopic& retry : failure.retry_topics) topics_.insert(retry.topic);
         if (!failure.dead_letter.empty()) topics_.insert(failure.dead_letter);
       }
-    const std::vector<std::string> topics{topics_.begin(), topics_.end()};
+    const std::vector<std::string> topics{std::from_range, topics_};
     for (const ProducerSpec& producer : scenario_.producers)
       if (producer.pipeline.empty() && share_a_topic(producer.topics, topics))
         add("producers." + without_instance(producer.name), setting_values(producer.config),
@@ -96,16 +97,14 @@ class NonDefaultSettings {
  private:
   void add(const std::string& owner, const SettingValues& values, const SettingValues& defaults) {
     for (const auto& [name, value] : values) {
-      const auto found = std::find_if(defaults.begin(), defaults.end(),
-                                      [&, &wanted = name](const auto& setting) { return setting.first == wanted; });
-      const bool is_guarantee =
-          std::find(kGuaranteeSettings.begin(), kGuaranteeSettings.end(), name) != kGuaranteeSettings.end();
+      const auto found =
+          std::ranges::find_if(defaults, [&, &wanted = name](const auto& setting) { return setting.first == wanted; });
+      const bool is_guarantee = std::ranges::contains(kGuaranteeSettings, name);
       if (is_guarantee || found == defaults.end() || found->second == value) continue;
       if (only_delays_a_check(name, value, found->second)) continue;
       std::string set = owner + ".config." + name + "=" + found->second;
       if (!follow_timeline(set, scenario_)) continue;
-      const bool known =
-          std::any_of(changes_.begin(), changes_.end(), [&](const ConfigChange& change) { return change.set == set; });
+      const bool known = std::ranges::any_of(changes_, [&](const ConfigChange& change) { return change.set == set; });
       if (!known) changes_.push_back({std::move(set), {}, false, true});
     }
   }

@@ -15,9 +15,8 @@ namespace {
 
 // The cost for the affected producer. If `client` is not a producer, the worst values of all producers count.
 ProducerCost producer_cost(const Result& result, const std::string& client) {
-  const bool is_producer = std::any_of(result.records.begin(), result.records.end(), [&](const auto& entry) {
-    return !client.empty() && matches_client(entry.first, client);
-  });
+  const bool is_producer = std::ranges::any_of(
+      result.records, [&](const auto& entry) { return !client.empty() && matches_client(entry.first, client); });
   ProducerCost cost;
   for (const auto& [name, latency] : result.client_latency)
     if (latency.count > 0 && (!is_producer || name == without_instance(client)))
@@ -35,13 +34,14 @@ ProducerCost producer_cost(const Result& result, const std::string& client) {
 // because a change may end the run earlier for the others.
 std::int64_t records_sent(const Result& result, const std::string& client) {
   std::int64_t total = 0;
-  const bool is_producer = std::any_of(result.records.begin(), result.records.end(), [&](const auto& entry) {
+  const bool is_producer = std::ranges::any_of(result.records, [&](const auto& entry) {
     return !client.empty() && matches_client(entry.first, client) && !is_member_producer(entry.first);
   });
   for (const auto& [name, records] : result.records)
     if ((!is_producer || matches_client(name, client)) && !is_member_producer(name) &&
-        std::none_of(result.effects.begin(), result.effects.end(),
-                     [&, &producer = name](const auto& pipeline) { return matches_client(producer, pipeline.first); }))
+        std::ranges::none_of(result.effects, [&, &producer = name](const auto& pipeline) {
+          return matches_client(producer, pipeline.first);
+        }))
       total += records["sent"] - records.resends;
   return total;
 }
@@ -53,8 +53,8 @@ std::int64_t pending_records(const Result& result) {
 }
 
 std::int64_t entries_applied(const Result& result) {
-  return std::count_if(result.timeline.begin(), result.timeline.end(),
-                       [](const EntryResult& entry) { return entry.at && !entry.hosts.empty(); });
+  return std::ranges::count_if(result.timeline,
+                               [](const EntryResult& entry) { return entry.at && !entry.hosts.empty(); });
 }
 
 // The records that are stored out of order, if the symptom is reordering. The count includes duplicates. They are no
@@ -302,7 +302,7 @@ class RemedyEvaluator {
       if (hosts[i] == earlier[i]) continue;
       const std::size_t known = moved.size();
       for (const std::string& host : hosts[i])
-        if (std::count(moved.begin(), moved.end(), host) == 0) moved.push_back(host);
+        if (!std::ranges::contains(moved, host)) moved.push_back(host);
       faults += moved.size() > known ? 1 : 0;
     }
     const std::string value = symptom_.expectation ? expectation_value(after.result, symptom_)
@@ -337,7 +337,7 @@ class RemedyEvaluator {
     remedy.costs = costs.statements;
     // A throttled follower returns to the ISR later, which no figure of the table shows.
     if (const Duration from = longest_under_replication(before_), to = longest_under_replication(after->result);
-        change.set.find(".throttled.rate") != std::string::npos && to > from + 1s)
+        change.set.contains(".throttled.rate") && to > from + 1s)
       remedy.costs.push_back({"fix.under-replicated", {{"before", from}, {"after", to}}});
     remedy.other_gain = other_gain(after->result);
     remedy.is_worse = is_clearly_worse(symptom_.kind, baseline_, remedy.remaining);
@@ -348,8 +348,7 @@ class RemedyEvaluator {
     const bool gone = after->result.fingerprint != before_.fingerprint && is_gone(baseline_, *after);
     if (gone) judge_removal(remedy, after->result, costs);
     const bool helps = gone || remedy.partly_reduced || remedy.other_gain;
-    remedy.avoids_fault = helps && !std::includes(after->fault_targets.begin(), after->fault_targets.end(),
-                                                  symptom_.fault_targets.begin(), symptom_.fault_targets.end());
+    remedy.avoids_fault = helps && !std::ranges::includes(after->fault_targets, symptom_.fault_targets);
     if (remedy.avoids_fault) remedy.outcome = Remedy::Outcome::inconclusive;
     if (gone || remedy.partly_reduced) judge_by_consumers(remedy, after->result, gone);
     return remedy;
@@ -423,8 +422,7 @@ class RemedyEvaluator {
                                    symptom_.kind != SymptomKind::pause &&
                                    !symptom_.metric.starts_with("time_to_processed(");
     if (!measures_delivery) return false;
-    if (remedy.change.set.find(".workers=") != std::string::npos &&
-        !noticeably_more(largest_backlog(after), largest_backlog(before_)))
+    if (remedy.change.set.contains(".workers=") && !noticeably_more(largest_backlog(after), largest_backlog(before_)))
       return true;
     const std::optional<GroupWait>& wait = remedy.remaining_wait;
     // A much longer wait belongs to another incident.
@@ -500,7 +498,7 @@ class RemedyEvaluator {
 
   // A group that receives no records shows no waits, but that is no improvement.
   bool reads_nothing(const Result& after) const {
-    return std::any_of(after.delivery.begin(), after.delivery.end(), [&](const auto& entry) {
+    return std::ranges::any_of(after.delivery, [&](const auto& entry) {
       return severity_of(symptom_.kind) == SymptomSeverity::delay && entry.first == symptom_.client &&
              entry.second["delivered"] == 0;
     });
@@ -544,8 +542,8 @@ class RemedyEvaluator {
 
   // Repeats each change that helped with extra seeds that also show the symptom.
   void try_other_seeds(std::vector<Remedy>& remedies, AffectedSeeds& seeds) const {
-    const auto fixes = static_cast<std::size_t>(
-        std::count_if(remedies.begin(), remedies.end(), [&](const Remedy& remedy) { return helped(remedy); }));
+    const auto fixes =
+        static_cast<std::size_t>(std::ranges::count_if(remedies, [&](const Remedy& remedy) { return helped(remedy); }));
     if (fixes == 0) return;
     const bool can_confirm = plan_.extra_seeds > 0 && plan_.affordable(fixes + 1, before_) > fixes;
     if (!seeds && can_confirm) seeds = find_affected_seeds();

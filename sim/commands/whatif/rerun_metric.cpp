@@ -155,10 +155,10 @@ bool is_valid(const std::string& expression, const Scenario& scenario) {
 // even if a change releases those of the transaction.
 bool has_lost_only_writer(const Scenario& scenario, const Finding& finding) {
   const auto writes = [&](const ProducerSpec& producer) {
-    return std::count(producer.topics.begin(), producer.topics.end(), finding.deciding_topic) > 0;
+    return std::ranges::contains(producer.topics, finding.deciding_topic);
   };
   return finding.explanation.cause == Cause::open_transaction && !finding.explanation.impairments.empty() &&
-         std::count_if(scenario.producers.begin(), scenario.producers.end(), writes) == 1;
+         std::ranges::count_if(scenario.producers, writes) == 1;
 }
 
 }  // namespace

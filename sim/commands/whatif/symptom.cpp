@@ -77,15 +77,15 @@ void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResu
     return expected != nullptr && finding->amount == expected->measured.number;
   };
   const auto by_producer = [](const Finding* finding) { return finding->type() == FindingType::producer_order; };
-  const bool any_measured = std::any_of(findings.begin(), findings.end(), is_measured);
+  const bool any_measured = std::ranges::any_of(findings, is_measured);
   if (any_measured) std::erase_if(findings, std::not_fn(is_measured));
   const bool asks_for_delivery = expected != nullptr && selects_keys(*expected);
   const bool prefers_key = !any_measured || asks_for_delivery;
-  if (prefers_key && !std::all_of(findings.begin(), findings.end(), by_producer)) std::erase_if(findings, by_producer);
+  if (prefers_key && !std::ranges::all_of(findings, by_producer)) std::erase_if(findings, by_producer);
   // So do the order of delivery and the order of processing.
   const auto by_key = [](const Finding* finding) { return finding->type() == FindingType::key_order; };
   const auto is_other = [&](const Finding* finding) { return by_key(finding) != asks_for_delivery; };
-  if (!std::all_of(findings.begin(), findings.end(), is_other)) std::erase_if(findings, is_other);
+  if (!std::ranges::all_of(findings, is_other)) std::erase_if(findings, is_other);
 }
 
 // The slowest records of a group are often those from before its start. They say nothing about the usual latency.
@@ -110,7 +110,7 @@ const Finding* select_wait(std::vector<const Finding*> findings, bool longest) {
     return finding->weight == 0 && finding->explanation.cause == Cause::unknown;
   };
   const auto is_shown = [](const Finding* finding) { return finding->weight > 0; };
-  if (!longest && std::any_of(findings.begin(), findings.end(), is_shown)) std::erase_if(findings, is_routine);
+  if (!longest && std::ranges::any_of(findings, is_shown)) std::erase_if(findings, is_routine);
   const Finding* stall = by_scope(findings, {Scope::incident});
   const Finding* slowest = by_scope(findings, {Scope::maximum});
   return stall != nullptr && (slowest == nullptr || stall->amount * 2 >= slowest->amount) ? stall : slowest;
@@ -210,7 +210,7 @@ std::string_view word_to_ask(const Problem& problem) {
 }
 
 bool is_made_for(const Finding& finding, const Symptom& symptom) {
-  return !finding.only_for.empty() && symptom.expected.find(std::string{finding.only_for} + "(") != std::string::npos;
+  return !finding.only_for.empty() && symptom.expected.contains(std::string{finding.only_for} + "(");
 }
 
 Selection select(const Result& result, const Symptom& symptom) {
@@ -227,13 +227,13 @@ Selection select(const Result& result, const Symptom& symptom) {
       findings.push_back(&finding);
   if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, symptom));
   const auto is_asked = [&](const Finding* finding) { return is_made_for(*finding, symptom); };
-  const bool has_asked = std::any_of(findings.begin(), findings.end(), is_asked);
+  const bool has_asked = std::ranges::any_of(findings, is_asked);
   std::erase_if(findings,
                 [&](const Finding* finding) { return has_asked ? !is_asked(finding) : !finding->only_for.empty(); });
   if (symptom.scope) return {by_scope(findings, {*symptom.scope, Scope::incident})};
   if (kind == SymptomKind::latency) return {select_latency(result, findings)};
   const auto is_later = [&](const Finding* finding) { return is_later_problem(result, *finding); };
-  if (!symptom.expectation && std::any_of(findings.begin(), findings.end(), is_later))
+  if (!symptom.expectation && std::ranges::any_of(findings, is_later))
     std::erase_if(findings, [&](const Finding* finding) { return is_start_up_effect(result, *finding); });
   if (kind == SymptomKind::outage) return {select_wait(findings, symptom.expectation.has_value())};
   if (kind == SymptomKind::lag) return {select_lag(result, findings)};
@@ -286,7 +286,7 @@ std::vector<std::string> subject_words() {
 ParsedSubject read_subject(std::string_view text) {
   WhySubject asked;
   if (text.empty()) return {asked, ""};
-  if (text.find('@') != std::string_view::npos || text.find('#') != std::string_view::npos) {
+  if (text.contains('@') || text.contains('#')) {
     asked.record = std::string{text};
     return {asked, ""};
   }

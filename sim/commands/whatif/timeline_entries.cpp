@@ -38,7 +38,7 @@ std::string verb_and_targets(const Entry& entry) {
 std::string entry_text(const Scenario& scenario, const Entry& entry) {
   const std::string text = verb_and_targets(entry);
   const auto same_text = [&](const Entry& other) { return verb_and_targets(other) == text; };
-  if (std::count_if(scenario.timeline.begin(), scenario.timeline.end(), same_text) <= 1) return text;
+  if (std::ranges::count_if(scenario.timeline, same_text) <= 1) return text;
   if (entry.when.kind == When::Kind::at && entry.when.at.low == entry.when.at.high)
     return say("why.entry-at", {{"entry", text}, {"at", kStart + entry.when.at.low}});
   return say("why.entry-in-line", {{"entry", text}, {"line", entry.place.line}});

@@ -17,8 +17,7 @@ constexpr std::size_t kMostLines = 8;
 
 std::string client_name(const Result& result, const std::string& client) {
   const auto among = [&](const auto& named) {
-    return std::any_of(named.begin(), named.end(),
-                       [&](const auto& entry) { return matches_client(entry.first, client); });
+    return std::ranges::any_of(named, [&](const auto& entry) { return matches_client(entry.first, client); });
   };
   if (client.empty()) return say("name.run");
   if (among(result.effects)) return say("name.pipeline", {{"name", client}});
@@ -53,7 +52,7 @@ std::vector<std::size_t> limited_events(const std::vector<StoryLine>& story, std
   };
   stable_order(lines, [&](std::size_t a, std::size_t b) { return priority(a) > priority(b); });
   lines.resize(std::min(lines.size(), kMostLines));
-  std::sort(lines.begin(), lines.end());
+  std::ranges::sort(lines);
   return lines;
 }
 
@@ -74,7 +73,7 @@ std::vector<Finding> overlapping_waits(const Result& result, const Finding& find
     const bool is_wait = (wait.kind == SymptomKind::outage || wait.kind == SymptomKind::pause) && wait.weight > 0;
     const bool overlaps = wait.client == finding.client && wait.from <= finding.to && finding.from <= wait.to;
     if (is_wait && overlaps && waits.size() < kMostWaits && !has_its_cause(finding) &&
-        std::none_of(waits.begin(), waits.end(), has_its_cause))
+        std::ranges::none_of(waits, has_its_cause))
       waits.push_back(wait);
   }
   return waits;
@@ -137,7 +136,7 @@ void Answer::test_second_cause(const Result& result) {
   };
   const auto is_behind = [&](std::size_t entry, const ProblemCause& cause) {
     const std::vector<std::string>&hosts = result.timeline[entry].hosts, subject = cause.subject();
-    return std::find_first_of(hosts.begin(), hosts.end(), subject.begin(), subject.end(), is_named) != hosts.end();
+    return std::ranges::find_first_of(hosts, subject, is_named) != hosts.end();
   };
   bool has_fault = false;
   for (const std::size_t entry : finding.entries) {
@@ -159,8 +158,7 @@ std::vector<std::size_t> evidence_lines(const Result& result, const Finding& fin
     const auto evidence = finding.explanation.evidence.lower_bound(line.event);
     const bool proves =
         line.findings.empty() && evidence != finding.explanation.evidence.end() && covers_event(line, *evidence);
-    if (proves || std::find(line.findings.begin(), line.findings.end(), finding_index) != line.findings.end())
-      lines.push_back(i);
+    if (proves || std::ranges::contains(line.findings, finding_index)) lines.push_back(i);
   }
   return limited_events(result.story, std::move(lines));
 }
@@ -244,7 +242,7 @@ std::vector<Problem> other_problems(const Result& result, const Symptom& symptom
   for (const Problem& problem : result.problems) {
     const auto has_same_kind = [&](const Problem& other) { return other.kind == problem.kind; };
     if (others.size() < kMost && !problem.of_start_up && (symptom.unrelated || problem.kind != symptom.kind) &&
-        std::none_of(others.begin(), others.end(), has_same_kind))
+        std::ranges::none_of(others, has_same_kind))
       others.push_back(problem);
   }
   return others;

@@ -93,7 +93,7 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
 std::vector<Message> costs_of(const Remedy& remedy, const std::vector<Message>& figures) {
   std::vector<Message> costs;
   if (remedy.change.restores_default) costs.emplace_back("fix.default");
-  costs.insert(costs.end(), figures.begin(), figures.end());
+  costs.append_range(figures);
   if (!is_useful(remedy) && remedy.outcome != Remedy::Outcome::other_symptom) return costs;
   if (remedy.extended_duration > Duration{}) costs.push_back({"fix.window", {{"window", remedy.extended_duration}}});
   if (remedy.targets_tested > 0) costs.push_back({"fix.targets", {{"count", remedy.targets_tested}}});
@@ -256,7 +256,7 @@ std::string AnswerText::change(const Remedy& remedy) {
   std::string text = heading() + "  " + printable_line(shortest_set(answer_.tree, remedy.change.set));
   if (!remedy.change.prerequisite.empty()) {
     const std::string second = printable_line(shortest_set(answer_.tree, remedy.change.prerequisite));
-    const bool is_plain = (remedy.change.set + second).find(' ') == std::string::npos;
+    const bool is_plain = !(remedy.change.set + second).contains(' ');
     text += is_plain ? " " + second : "\n  " + say("why.together-with", {{"set", second}});
   }
   Remedy effect = remedy;

@@ -1,6 +1,7 @@
 #include "sim/commands/why/keyless_order.hpp"
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
+
 #include "sim/record/result/symptom_kind.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -19,7 +20,9 @@ bool spreads_keyless_records(const ProducerSpec& producer) {
 KeylessOrder advice_for(const ProducerSpec& producer, const TopicSpec& topic, const GroupSpec& group) {
   const std::size_t partitions =
       topic.assignment.empty() ? static_cast<std::size_t>(topic.partitions) : topic.assignment.size();
-  if (partitions < 2 || !has_element(producer.topics, topic.name) || !has_element(group.topics, topic.name)) return {};
+  if (partitions < 2 || !std::ranges::contains(producer.topics, topic.name) ||
+      !std::ranges::contains(group.topics, topic.name))
+    return {};
   const std::string name = without_instance(producer.name);
   KeylessOrder advice{
       {"why.keyless-order", {{"producer", name}, {"topic", topic.name}, {"count", partitions}, {"group", group.name}}},

@@ -22,7 +22,7 @@ std::vector<std::size_t> lines_like(const Result& result, const Finding& finding
   };
   std::vector<std::size_t> lines;
   for (std::size_t i = 0; i < result.story.size(); ++i)
-    if (std::any_of(result.story[i].findings.begin(), result.story[i].findings.end(), alike)) lines.push_back(i);
+    if (std::ranges::any_of(result.story[i].findings, alike)) lines.push_back(i);
   return lines;
 }
 
@@ -32,7 +32,7 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   const auto places = [&](const char* key, const std::vector<std::size_t>& lines) {
     json.key(key).begin_array();
     for (const std::size_t line : lines)
-      if (const auto it = std::lower_bound(shown.begin(), shown.end(), line); it != shown.end() && *it == line)
+      if (const auto it = std::ranges::lower_bound(shown, line); it != shown.end() && *it == line)
         json.integer(it - shown.begin());
     json.end_array();
   };
@@ -90,7 +90,7 @@ std::vector<Symptom> reported_symptoms(const Result& result) {
       return known.kind == symptom.kind && known.client == symptom.client &&
              (!is_specific || select(result, known).finding->explanation.cause == finding->explanation.cause);
     };
-    if (finding != nullptr && std::none_of(symptoms.begin(), symptoms.end(), same)) symptoms.push_back(symptom);
+    if (finding != nullptr && std::ranges::none_of(symptoms, same)) symptoms.push_back(symptom);
   };
   for (const Problem& problem : result.problems) add(problem_symptom(result, problem));
   // The charts and tables also link to figures that are no problem of their own.
@@ -104,7 +104,7 @@ std::vector<Symptom> reported_symptoms(const Result& result) {
         return finding.kind == kind && matches_client(finding.client, client) &&
                finding.weight > (kind == SymptomKind::removed ? 60 : 0);
       };
-      const bool in_story = std::any_of(result.findings.begin(), result.findings.end(), notable);
+      const bool in_story = std::ranges::any_of(result.findings, notable);
       if (routine ? in_story : total > 0 || (in_story && kind == SymptomKind::reordered))
         add(kind == SymptomKind::lag ? named_symptom(result, kind, 0, client).value_or(Symptom{kind, client})
                                      : Symptom{kind, client});

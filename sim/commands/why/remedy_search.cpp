@@ -41,8 +41,7 @@ std::vector<ConfigChange> other_client_limits(std::vector<ConfigChange> resets, 
     const std::string path = reset.set.substr(0, reset.set.find('=') + 1);
     const auto fixes_it = [&](const Remedy& remedy) { return helps(remedy) && remedy.change.set.starts_with(path); };
     const bool of_client = path.starts_with("producers.") || path.starts_with("consumers.");
-    return !of_client || !is_count(reset.set.substr(path.size())) ||
-           std::any_of(remedies.begin(), remedies.end(), fixes_it);
+    return !of_client || !is_count(reset.set.substr(path.size())) || std::ranges::any_of(remedies, fixes_it);
   });
   return resets;
 }
@@ -61,7 +60,7 @@ std::vector<ConfigChange> pairs_of(std::vector<Remedy> tried, std::size_t most) 
       const ConfigChange &a = tried[first].change, &b = tried[second].change;
       if (path_of(tried[first]) == path_of(tried[second])) continue;
       pairs.push_back({.set = a.set, .prerequisite = b.set, .risks = a.risks, .growth = std::max(a.growth, b.growth)});
-      if (a.risks != b.risks) pairs.back().risks.insert(pairs.back().risks.end(), b.risks.begin(), b.risks.end());
+      if (a.risks != b.risks) pairs.back().risks.append_range(b.risks);
     }
   return pairs;
 }
@@ -142,8 +141,7 @@ class RemedySearch {
       for (const ConfigChange& change : changes) {
         if (change.priority != priority || change.tradeoff.empty() == (report == Report::weaker) || was_tried(change))
           continue;
-        if (std::any_of(batch.begin(), batch.end(),
-                        [&](const ConfigChange& other) { return is_same_change(other, change); }))
+        if (std::ranges::any_of(batch, [&](const ConfigChange& other) { return is_same_change(other, change); }))
           continue;
         if (plan_.affordable(batch.size() + 1, before_) > batch.size()) batch.push_back(change);
         if (batch.size() == batch_size) test_batch(std::exchange(batch, {}), report);

@@ -31,8 +31,7 @@ std::string variant_id(std::string id, std::string_view variant) {
 
 const Template* find_template(std::string_view id) {
   const std::vector<Template>& sorted = templates();
-  const auto found = std::lower_bound(sorted.begin(), sorted.end(), id,
-                                      [](const Template& entry, std::string_view key) { return entry.id < key; });
+  const auto found = std::ranges::lower_bound(sorted, id, {}, &Template::id);
   return found != sorted.end() && found->id == id ? &*found : nullptr;
 }
 

@@ -14,7 +14,7 @@ namespace {
 // Spreadsheets skip leading white space. Leading apostrophes are skipped too, so that csv_text() is an exact inverse.
 bool looks_like_formula(std::string_view text) {
   const std::size_t first = text.find_first_not_of("' \t\r\n");
-  return first != std::string_view::npos && std::string_view{"=+-@"}.find(text[first]) != std::string_view::npos;
+  return first != std::string_view::npos && std::string_view{"=+-@"}.contains(text[first]);
 }
 
 }  // namespace
@@ -33,7 +33,7 @@ std::string csv_text(std::string field) {
 }
 
 std::size_t Csv::column(std::string_view name) const {
-  const auto found = std::find(names.begin(), names.end(), name);
+  const auto found = std::ranges::find(names, name);
   return found == names.end() ? std::string::npos : static_cast<std::size_t>(found - names.begin());
 }
 

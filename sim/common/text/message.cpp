@@ -4,10 +4,13 @@
 #include <optional>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "core/base/invariant.hpp"
 #include "core/base/lookup.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -54,11 +57,7 @@ std::string formatted(const MessageArgument& argument, std::string_view format) 
   const std::string word{format.substr(1)};
   if (format[0] == '?') return count == 1 ? word.substr(0, word.find('|')) : word.substr(word.find('|') + 1);
   if (format[0] == '*') return count == 2 ? "both" : "all " + grouped(count);
-  if (format[0] == ';') {
-    std::string text;
-    for (const std::string& part : texts_of(argument)) text += (text.empty() ? "" : "; ") + part;
-    return text;
-  }
+  if (format[0] == ';') return joined(texts_of(argument), "; ");
   if (argument.type == ArgumentType::rate) {
     std::string text = plain_text(argument);
     return text.insert(text.find('/'), " " + word + (text.starts_with("1/") ? "" : "s"));
@@ -176,9 +175,9 @@ bool Message::absorb(const Message& other) {
   const auto precedes = [](const std::string& a, const std::string& b) {
     return a.size() != b.size() ? a.size() < b.size() : a < b;
   };
-  if (!std::is_sorted(names.begin(), names.end(), precedes)) std::sort(names.begin(), names.end(), precedes);
+  if (!std::ranges::is_sorted(names, precedes)) std::ranges::sort(names, precedes);
   for (const std::string& name : other.find(differing->name)->names) {
-    const auto place = std::lower_bound(names.begin(), names.end(), name, precedes);
+    const auto place = std::ranges::lower_bound(names, name, precedes);
     if (place == names.end() || *place != name) names.insert(place, name);
   }
   return true;
@@ -240,7 +239,7 @@ Message clauses(const std::vector<Message>& parts) {
 std::string rate_text(Rate rate) {
   const std::int64_t value = rate.per_1000s;
   if (value >= 100'000 || value % 1000 == 0) return grouped((value + 500) / 1000) + "/s";
-  if (value >= 1000) return std::to_string(value / 1000) + "." + std::to_string(value / 100 % 10) + "/s";
+  if (value >= 1000) return fmt::format("{}.{}/s", value / 1000, value / 100 % 10);
   return std::to_string((value * 60 + 500) / 1000) + "/min";
 }
 

@@ -6,6 +6,8 @@
 #include <mutex>
 #include <string>
 
+#include <fmt/format.h>
+
 namespace kafkasim::sim {
 namespace {
 
@@ -23,7 +25,7 @@ NotedInputs& noted_inputs() {
 std::string file_identity(const std::filesystem::path& file) {
   struct stat status {};
   if (::stat(file.c_str(), &status) != 0 || !S_ISREG(status.st_mode)) return "";
-  return std::to_string(status.st_dev) + ":" + std::to_string(status.st_ino);
+  return fmt::format("{}:{}", status.st_dev, status.st_ino);
 }
 
 }  // namespace

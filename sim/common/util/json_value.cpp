@@ -72,7 +72,7 @@ JsonValue JsonValue::operator[](const std::string& key) const {
   JsonValue member;
   const auto& json = json_at(node_);
   auto found = json.find(key);
-  if (found == json.end() && json_string(key).find("\\uf7") != std::string::npos)
+  if (found == json.end() && json_string(key).contains("\\uf7"))
     found = json.find(nlohmann::ordered_json::parse(json_string(key)).get<std::string>());
   if (found != json.end()) member.node_ = {node_, &*found};
   return member;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/case_conv.hpp>
-#include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/replace.hpp>
 #include <boost/algorithm/string/split.hpp>
 #include <boost/algorithm/string/trim.hpp>
@@ -31,7 +30,7 @@ std::string_view trimmed(std::string_view text) {
 }
 
 std::vector<std::string_view> split_at(std::string_view text, std::string_view separators) {
-  const auto finder = boost::token_finder([&](char c) { return separators.find(c) != std::string_view::npos; });
+  const auto finder = boost::token_finder([&](char c) { return separators.contains(c); });
   const CharacterRange whole = characters_of_text(text);
   std::vector<std::string_view> parts;
   for (auto part = boost::make_split_iterator(whole, finder); !part.eof(); ++part)
@@ -53,15 +52,9 @@ std::vector<std::string> list_items(std::string_view text, std::string_view sepa
   return items;
 }
 
-std::string joined(const std::vector<std::string>& items, std::string_view separator) {
-  return boost::join(items, separator);
-}
-
-bool has_part(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
-
 bool has_word(std::string_view list, std::string_view word) {
-  return !word.empty() && !has_part(word, " ") &&
-         has_part(" " + std::string{list} + " ", " " + std::string{word} + " ");
+  return !word.empty() && !word.contains(" ") &&
+         (" " + std::string{list} + " ").contains(" " + std::string{word} + " ");
 }
 
 std::string lower_case(std::string_view text) {

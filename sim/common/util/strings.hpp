@@ -7,6 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 namespace kafkasim::sim {
 
 /// Removes spaces, tabs and line feeds from both ends.
@@ -18,9 +21,13 @@ std::vector<std::string_view> split_at(std::string_view text, std::string_view s
 std::vector<std::string_view> text_lines(std::string_view text);
 /// The trimmed parts of split_at() that are not empty.
 std::vector<std::string> list_items(std::string_view text, std::string_view separators = ",");
-std::string joined(const std::vector<std::string>& items, std::string_view separator);
 
-bool has_part(std::string_view text, std::string_view part);
+/// The items, which are texts or numbers, with `separator` between them. The default type allows a braced list.
+template <class Range = std::vector<std::string>>
+std::string joined(const Range& items, std::string_view separator) {
+  return fmt::to_string(fmt::join(items, separator));
+}
+
 /// Whether `word` is in a list that is separated by spaces.
 bool has_word(std::string_view list, std::string_view word);
 

@@ -12,7 +12,7 @@ std::vector<std::string> printed_clients(Figure figure, const std::vector<std::v
   std::vector<std::string> clients;
   for (const std::vector<FigureValue>& run : runs)
     for (const FigureValue& value : run)
-      if (value.figure == figure && value.in_summary && std::count(clients.begin(), clients.end(), value.client) == 0)
+      if (value.figure == figure && value.in_summary && !std::ranges::contains(clients, value.client))
         clients.push_back(value.client);
   return clients;
 }

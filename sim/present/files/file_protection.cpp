@@ -5,6 +5,8 @@
 #include <system_error>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -37,7 +39,7 @@ bool is_scenario_file(const std::filesystem::path& file) {
   for (const std::filesystem::path& name : {file, std::filesystem::canonical(file, error)})
     if (name.extension() == ".yaml" || name.extension() == ".yml") return true;
   const std::string text = read_first_bytes(file, kMaxFileBytes);
-  if (text.starts_with('<') || text.find('\0') != std::string::npos) return false;  // a picture or a journal
+  if (text.starts_with('<') || text.contains('\0')) return false;  // a picture or a journal
   const std::vector<std::string> keys = top_level_keys(text);
   std::size_t known = 0;
   for (const std::string& key : keys) known += find_option(key) != nullptr ? 1U : 0U;
@@ -61,8 +63,8 @@ void require_replaceable(const std::filesystem::path& file, FileAuthor author, s
   const char* const what = protection == FileProtection::input      ? "an input of this command"
                            : protection == FileProtection::scenario ? "a scenario file"
                                                                     : "a file that was modified or is not its output";
-  throw OutputError{file.string() + ": " + std::string{option} + " will not overwrite " + what +
-                    "; move the file, or give " + std::string{option} + " another path"};
+  throw OutputError{fmt::format("{}: {} will not overwrite {}; move the file, or give {} another path", file.string(),
+                                option, what, option)};
 }
 
 }  // namespace kafkasim::sim

@@ -115,7 +115,7 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result, std::s
   json.key("waiting").list(flow.waiting, [&](const WaitingRow& row) {
     json.row({flow_time(row.at), row.records[0], row.records[1]});
   });
-  if (std::any_of(flow.waiting.begin(), flow.waiting.end(), [](const WaitingRow& row) { return row.in_consumer > 0; }))
+  if (std::ranges::any_of(flow.waiting, [](const WaitingRow& row) { return row.in_consumer > 0; }))
     json.key("in_consumer").list(flow.waiting, [&](const WaitingRow& row) { json.integer(row.in_consumer); });
   if (!flow.age.empty()) {
     json.field("age_until", flow.age_until);

@@ -30,7 +30,7 @@ constexpr std::pair<Cause, const char*> kCauses[] = {
     {Cause::share_no_order, "picture.cause.share-group"}};
 
 bool has_break(const std::vector<OrderCell>& row) {
-  return std::any_of(row.begin(), row.end(), [](const OrderCell& cell) { return cell.breaks; });
+  return std::ranges::any_of(row, [](const OrderCell& cell) { return cell.breaks; });
 }
 
 // The cause that the analysis has found for all records of the client that are out of order, or else null.
@@ -54,7 +54,7 @@ std::vector<std::string> key_letters(const std::vector<std::string>& keys) {
     const auto first = static_cast<unsigned char>(key.empty() ? ' ' : key.front());
     const std::string initial(1, static_cast<char>(std::toupper(first)));
     if (std::isalpha(first) == 0 || std::isalpha(static_cast<unsigned char>(key.back())) == 0 ||
-        std::count(letters.begin(), letters.end(), initial) > 0)
+        std::ranges::contains(letters, initial))
       break;
     letters.push_back(initial);
   }
@@ -132,9 +132,8 @@ class OrderWriter {
     const auto is_late = [](const OrderCell& cell) { return cell.mark == Mark::late; };
     const std::vector<OrderCell>&delivered = excerpt_.delivered, &processed = excerpt_.processed;
     return !processed.empty() &&
-           (excerpt_.has_workers ||
-            ((has_break(processed) || std::any_of(delivered.begin(), delivered.end(), is_late)) &&
-             !std::equal(delivered.begin(), delivered.end(), processed.begin(), processed.end(), is_same)));
+           (excerpt_.has_workers || ((has_break(processed) || std::ranges::any_of(delivered, is_late)) &&
+                                     !std::ranges::equal(delivered, processed, is_same)));
   }
 
   // The count of the step that the excerpt shows is the first one.
@@ -189,7 +188,7 @@ class OrderWriter {
       return say(by_key() ? "picture.cause.other-keys" : "picture.cause.other-partitions");
     }
     const auto is_copy = [](const OrderCell& cell) { return !cell.breaks || cell.mark == Mark::repeated; };
-    if (break_ == Break::stored && std::all_of(excerpt_.stored.begin(), excerpt_.stored.end(), is_copy))
+    if (break_ == Break::stored && std::ranges::all_of(excerpt_.stored, is_copy))
       return say("picture.cause.second-copy");
     if (const char* found =
             common_cause(result, break_ <= Break::stored && totals_.reordered > 0 ? excerpt_.producer : excerpt_.group))
@@ -209,7 +208,7 @@ class OrderWriter {
     const auto is_short = [](const OrderChoice::Record& other) {
       return !other.value.empty() && other.value.size() <= kLongestValue;
     };
-    if (!by_key() && std::all_of(choice_.records.begin(), choice_.records.end(), is_short)) return record.value;
+    if (!by_key() && std::ranges::all_of(choice_.records, is_short)) return record.value;
     if (!by_key()) return std::to_string(index + 1);
     std::size_t number = 0;
     for (std::size_t i = 0; i <= index; ++i) number += choice_.records[i].sequence == record.sequence ? 1 : 0;

@@ -12,6 +12,7 @@
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/run_limits.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/files/file_protection.hpp"
 
 namespace kafkasim::sim {
@@ -57,9 +58,8 @@ void require_no_conflicts(const fs::path& directory, const FileList& old, const 
     require_replaceable(directory / name, FileAuthor::kafkasim, "--out");
   const std::string more = conflicts.size() > 3 ? " and " + std::to_string(conflicts.size() - 3) + " more" : "";
   conflicts.resize(std::min<std::size_t>(conflicts.size(), 3));
-  std::string names;
-  for (const std::string& name : conflicts) names += (names.empty() ? "" : ", ") + (directory / name).string();
-  throw OutputError{names + more +
+  for (std::string& name : conflicts) name = (directory / name).string();
+  throw OutputError{joined(conflicts, ", ") + more +
                     ": will not overwrite files that kafkasim did not write or that were modified; move them, or "
                     "choose another directory"};
 }
@@ -177,7 +177,7 @@ FileList ResultDirectory::with_hashes(const std::vector<std::string>& files) con
 }
 
 void ResultDirectory::check_conflicts(const std::vector<std::string>& files) const {
-  if (std::count(files.begin(), files.end(), "run.json") > 0 && read_json(directory_ / "sweep.json")["format_version"])
+  if (std::ranges::contains(files, "run.json") && read_json(directory_ / "sweep.json")["format_version"])
     throw_output_error(directory_, "cannot write results there", "it has a sweep; choose another directory for --out");
   require_no_conflicts(directory_, FileList::read(directory_), with_hashes(files));
 }
@@ -190,7 +190,7 @@ FileList ResultDirectory::staged() const {
   FileList list;
   for (const auto& entry : fs::recursive_directory_iterator{staging_}) {
     const std::string path = entry.path().lexically_relative(staging_).string();
-    INVARIANT(path.find('\n') == std::string::npos, "names of result files have no line break");
+    INVARIANT(!path.contains('\n'), "names of result files have no line break");
     if (entry.is_directory())
       list.folders.insert(path);
     else if (path != unlisted_)
@@ -242,8 +242,8 @@ void ResultDirectory::move_into_place(bool replace) {
     return !old.folders.contains(folder) && fs::exists(directory_ / folder);
   });
   if (!replace) {
-    next.files.insert(old.files.begin(), old.files.end());
-    next.folders.insert(old.folders.begin(), old.folders.end());
+    next.files.insert_range(old.files);
+    next.folders.insert_range(old.folders);
   }
   write_file(staging_ / FileList::kName, next.text());
   // The new result must be on disk before an earlier result is removed.

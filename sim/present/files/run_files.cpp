@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
@@ -27,12 +29,12 @@ constexpr const char* kMetricsFile = "metrics.om";
 // "produce.checkout-1.hgrm" for checkout/1; should a producer be called checkout-1, it is "checkout+1".
 std::string latency_file(const Scenario& scenario, const char* kind, const std::string& name) {
   std::string word = name;
-  std::replace(word.begin(), word.end(), '/', '-');
-  const bool taken = word != name && std::any_of(scenario.producers.begin(), scenario.producers.end(),
-                                                 [&](const ProducerSpec& other) { return other.name == word; });
+  std::ranges::replace(word, '/', '-');
+  const bool taken = word != name && std::ranges::any_of(scenario.producers,
+                                                         [&](const ProducerSpec& other) { return other.name == word; });
   if (taken) {
     word = name;
-    std::replace(word.begin(), word.end(), '/', '+');
+    std::ranges::replace(word, '/', '+');
   }
   return "latency/" + std::string{kind} + "." + word + ".hgrm";
 }
@@ -46,8 +48,8 @@ std::string split_csv(const View& view) {
     for (std::size_t i = 0; i < kLatencyParts; ++i) {
       const LatencyHistogram& part = producer.parts[i];
       if (i >= kBasicLatencyParts && part.count() == 0) continue;
-      text += csv_field(view.history().host_name(host)) + "," + std::string{name(static_cast<LatencyPart>(i))} + "," +
-              std::to_string(part.count());
+      text += fmt::format("{},{},{}", csv_field(view.history().host_name(host)), name(static_cast<LatencyPart>(i)),
+                          part.count());
       for (const Duration value : {part.mean(), part.percentile(50, 100), part.percentile(99, 100), part.max()})
         text += "," + millis_text(value);
       text += is_estimate ? ",1\n" : "\n";
@@ -66,9 +68,9 @@ std::string pauses_csv(const View& view) {
   text += "\n";
   for (const auto& [group, history] : view.history().groups())
     for (const PauseSplit& split : pause_splits(history, view.now())) {
-      text += csv_field(group) + "," + csv_field(view.names().name(split.partition)) + "," +
-              csv_field(split.member ? view.history().host_name(*split.member) : "") + "," +
-              seconds_text(split.begin - kStart) + "," + seconds_text(split.end - kStart);
+      text += fmt::format("{},{},{},{},{}", csv_field(group), csv_field(view.names().name(split.partition)),
+                          csv_field(split.member ? view.history().host_name(*split.member) : ""),
+                          seconds_text(split.begin - kStart), seconds_text(split.end - kStart));
       for (std::size_t i = 0; i < parts; ++i) text += "," + seconds_text(split.parts[i]);
       text += "\n";
     }
@@ -100,9 +102,7 @@ std::string variant_settings(const Scenario& scenario) {
   for (const Trait& trait : scenario.traits)
     if (!scenario.variant.empty() && trait.of == scenario.variant) settings = trait.text;
   // A change of the timeline means nothing without the file, and a picture shows the timeline itself.
-  const auto mentions = [&settings](const std::string& text) {
-    return (" " + settings).find(" " + text) != std::string::npos;
-  };
+  const auto mentions = [&settings](const std::string& text) { return (" " + settings).contains(" " + text); };
   bool needs_file = mentions("without ");
   for (const Entry& entry : scenario.timeline)
     needs_file = needs_file || (!entry.id.empty() && mentions(entry.id + "."));

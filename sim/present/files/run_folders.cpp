@@ -42,7 +42,7 @@ void find_runs(const fs::path& directory, const fs::path& relative, int depth, s
   for (const auto& entry : fs::directory_iterator{current, error})
     if (entry.is_directory(error) && !entry.path().filename().string().starts_with('.'))
       folders.push_back(entry.path().filename());
-  std::sort(folders.begin(), folders.end());
+  std::ranges::sort(folders);
   if (depth < kMaxFolderDepth)
     for (const fs::path& folder : folders) find_runs(directory, relative / folder, depth + 1, found);
 }

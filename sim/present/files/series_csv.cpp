@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -19,8 +21,9 @@ std::string sample_text(const SeriesColumn& series, SeriesSample sample) {
 }
 
 std::string extreme_row(const SeriesColumn& series, Instant at, SeriesSample value) {
-  return seconds_text(at - kStart) + "," + std::string{kSeriesKindNames[static_cast<std::size_t>(series.kind)]} + "," +
-         csv_field(series.name) + "," + sample_text(series, value) + "\n";
+  return fmt::format("{},{},{},{}\n", seconds_text(at - kStart),
+                     kSeriesKindNames[static_cast<std::size_t>(series.kind)], csv_field(series.name),
+                     sample_text(series, value));
 }
 
 // The last row stays the state at the end, so the peak of the row before it covers both intervals.
@@ -36,7 +39,7 @@ std::vector<SeriesSample> written_samples(const SeriesColumn& series, const std:
 }
 
 bool has_omitted_time(const SeriesTable& table, const std::vector<Instant>& times, std::size_t row) {
-  return std::any_of(table.omitted.begin(), table.omitted.end(), [&](const auto& period) {
+  return std::ranges::any_of(table.omitted, [&](const auto& period) {
     return period.first < times[row] && (row == 0 || times[row - 1] < period.second);
   });
 }

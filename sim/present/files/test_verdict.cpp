@@ -21,8 +21,7 @@ TestVerdict verdict_in(const JsonValue& result, const fs::path& directory, const
   TestVerdict verdict;
   const auto add_run = [&](const std::string& folder) {
     std::error_code error;
-    if (std::count(verdict.runs.begin(), verdict.runs.end(), folder) == 0 &&
-        fs::is_regular_file(directory / folder / "run.json", error))
+    if (!std::ranges::contains(verdict.runs, folder) && fs::is_regular_file(directory / folder / "run.json", error))
       verdict.runs.push_back(folder);
   };
   // Without a rank, as in older results, the first run with a bug stands for the others.
@@ -37,9 +36,7 @@ TestVerdict verdict_in(const JsonValue& result, const fs::path& directory, const
           continue;
         add_run(folder);
         const std::string id = bug["id"].string();
-        if (rank == 0 &&
-            std::any_of(verdict.bugs.begin(), verdict.bugs.end(), [&](const auto& other) { return other.id == id; }))
-          continue;
+        if (rank == 0 && std::ranges::any_of(verdict.bugs, [&](const auto& other) { return other.id == id; })) continue;
         const std::string heading =
             say("test.verdict.finding",
                 {{"proven", is_proven}, {"title", bug["text"].string()}, {"when", schedule["title"].string()}});

@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "core/base/has_element.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/page/page_file.hpp"
 
@@ -105,7 +104,7 @@ std::vector<std::string> worst_clients(const std::vector<RunData>& runs, bool is
   std::vector<std::string> names;
   for (const RunData& run : runs)
     for (const FlowData& flow : run.flows)
-      if (flow.is_group == is_group && names.size() < limit && !has_element(names, flow.name))
+      if (flow.is_group == is_group && names.size() < limit && !std::ranges::contains(names, flow.name))
         names.push_back(flow.name);
   return names;
 }

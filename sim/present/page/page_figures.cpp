@@ -42,7 +42,7 @@ PageFigures::PageFigures(const std::vector<PageRun>& runs, std::size_t count) {
 
 void PageFigures::write(JsonWriter& json, std::size_t run) const {
   const bool has_estimates =
-      std::any_of(values_[run].begin(), values_[run].end(), [](const FigureValue& value) { return value.is_estimate; });
+      std::ranges::any_of(values_[run], [](const FigureValue& value) { return value.is_estimate; });
   json.key("figures").begin_array();
   for (const FigureLine& line : lines_) {
     const FigureRow& row = row_of(line.figure);

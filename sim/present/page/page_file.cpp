@@ -99,6 +99,6 @@ std::string page_html(const PageContents& contents, const std::string& title) {
   return html;
 }
 
-bool is_page(std::string_view html) { return html.substr(0, 400).find(kGenerator) != std::string_view::npos; }
+bool is_page(std::string_view html) { return html.substr(0, 400).contains(kGenerator); }
 
 }  // namespace kafkasim::sim

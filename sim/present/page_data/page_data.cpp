@@ -128,7 +128,7 @@ void write_problems(JsonWriter& json, const Result& result) {
 
 bool is_key_event(const StoryLine& line, const std::vector<std::size_t>& key) {
   for (const std::size_t index : line.findings)
-    if (std::binary_search(key.begin(), key.end(), index)) return true;
+    if (std::ranges::binary_search(key, index)) return true;
   return !line.minor;
 }
 
@@ -238,8 +238,7 @@ void write_run(JsonWriter& json, const Result& result) {
 std::vector<std::string> names_in(const StoryLine& line) {
   std::vector<std::string> names;
   for (const StoryClause& event : line.events)
-    for (const MessageArgument& argument : event.message.arguments())
-      names.insert(names.end(), argument.names.begin(), argument.names.end());
+    for (const MessageArgument& argument : event.message.arguments()) names.append_range(argument.names);
   return names;
 }
 
@@ -329,7 +328,7 @@ std::vector<std::size_t> key_findings(const Result& result) {
     if (const Problem& problem = result.problems[i]; problem.kind != SymptomKind::controller)
       for (std::size_t part = 0; part < std::min(problem.parts.size(), kKeyParts); ++part)
         if (!problem.parts[part].findings.empty()) key.push_back(problem.parts[part].findings[0]);
-  std::sort(key.begin(), key.end());
+  std::ranges::sort(key);
   return key;
 }
 
@@ -357,7 +356,7 @@ std::string page_data(const Recording& recording, const Result& result, const st
   replay.finish(facts, verdict, [&](const std::string& producer, TopicPartition tp, Instant acked) {
     for (const Finding& finding : result.findings)
       if (finding.kind == SymptomKind::lost && matches_client(producer, finding.client) && finding.from <= acked &&
-          acked <= finding.to && std::count(finding.partitions.begin(), finding.partitions.end(), tp) > 0)
+          acked <= finding.to && std::ranges::contains(finding.partitions, tp))
         return std::max(acked, finding.stamp.at);
     return acked;
   });

@@ -70,8 +70,8 @@ void write_stage(JsonWriter& json, const View& view, const TrailStep& step) {
 
 void write_trails(JsonWriter& json, const View& view, const std::vector<Trail>& trails) {
   json.list(trails, [&](const Trail& trail) {
-    const auto end = std::find_if(trail.steps.begin(), trail.steps.end(),
-                                  [](const TrailStep& step) { return step.kind == TrailStep::Kind::second_cluster; });
+    const auto end = std::ranges::find_if(
+        trail.steps, [](const TrailStep& step) { return step.kind == TrailStep::Kind::second_cluster; });
     json.begin_object();
     json.fields({{"id", trail.entry},
                  {"producer", trail.record.producer},

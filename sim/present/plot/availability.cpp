@@ -4,7 +4,6 @@
 #include <cmath>
 #include <set>
 
-#include "core/base/has_element.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/present/plot/chart/header.hpp"
 #include "sim/present/plot/draw/header_strips.hpp"
@@ -42,7 +41,8 @@ std::vector<JsonValue> occurrences_in(const RunData& run, std::string_view type,
   for (const JsonValue& problem : run.result["problems"].elements())
     for (const JsonValue& part : problem["parts"].elements())
       for (const JsonValue& occurrence : part["occurrences"].elements())
-        if (occurrence["type"].string().starts_with(type) && has_element(occurrence["partitions"].strings(), partition))
+        if (occurrence["type"].string().starts_with(type) &&
+            std::ranges::contains(occurrence["partitions"].strings(), partition))
           found.push_back(occurrence);
   return found;
 }
@@ -122,7 +122,7 @@ void add_outage_labels(const RunData& run, const std::string& partition, const A
   });
   for (const ValueSpan& outage : outages) {
     const auto overlaps = [&](const ValueSpan& other) { return other.begin < outage.end && outage.begin < other.end; };
-    if (std::any_of(labelled.begin(), labelled.end(), overlaps)) continue;
+    if (std::ranges::any_of(labelled, overlaps)) continue;
     labelled.push_back(outage);
     const std::string text = (outage.producer.empty() ? "" : run.label_of(outage.producer) + ": ") + "write outage " +
                              short_seconds(outage.end - outage.begin);

@@ -134,7 +134,7 @@ std::optional<Slide> pauses_slide(const std::vector<RunData>& runs, const SlideO
     stable_order(own, [](const StackedBar& a, const StackedBar& b) { return a.length > b.length; });
     total += own.size();
     own.resize(std::min(own.size(), limit));
-    bars.insert(bars.end(), own.begin(), own.end());
+    bars.append_range(own);
   }
   if (omits_start_up) chart.x_label += ", after start-up";
   leave_out(bars.size(), total, "the longest ", "pauses", nullptr, chart);

@@ -70,7 +70,7 @@ Glyphs Glyphs::listed(std::string_view lists) {
     if (const auto range = read_range(lists.substr(0, end))) ranges.push_back(*range);
     lists.remove_prefix(std::min(end + 1, lists.size()));
   }
-  std::sort(ranges.begin(), ranges.end());
+  std::ranges::sort(ranges);
   Glyphs glyphs;
   for (const Range& range : ranges) {
     if (!glyphs.ranges_.empty() && range.first <= glyphs.ranges_.back().second + 1)
@@ -82,8 +82,7 @@ Glyphs Glyphs::listed(std::string_view lists) {
 }
 
 bool Glyphs::has(char32_t character) const {
-  const auto after = std::upper_bound(ranges_.begin(), ranges_.end(), character,
-                                      [](char32_t wanted, const Range& range) { return wanted < range.first; });
+  const auto after = std::ranges::upper_bound(ranges_, character, {}, &Range::first);
   return after != ranges_.begin() && character <= std::prev(after)->second;
 }
 

@@ -67,7 +67,7 @@ bool is_complete_image(const fs::path& image, const std::string& format) {
   std::error_code error;
   if (!fs::is_regular_file(image, error)) return false;
   const std::string bytes = read_file(image);
-  return bytes.find(format == "svg" ? "</svg>" : format == "pdf" ? "%%EOF" : "IEND") != std::string::npos;
+  return bytes.contains(format == "svg" ? "</svg>" : format == "pdf" ? "%%EOF" : "IEND");
 }
 
 [[noreturn]] void throw_plot_error(const std::string& file_name, const fs::path& work) {

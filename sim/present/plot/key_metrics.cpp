@@ -40,7 +40,7 @@ std::string measured_side(const std::string& expression) {
   const std::vector<std::string> words = top_level_words(expression);
   const bool comparison = words.size() == 3 && words[1].find_first_of("=<>") != std::string::npos;
   const bool range = words.size() == 5 && words[1] == "between";
-  return (comparison || range) && words[0].ends_with(')') && words[2].find('(') == std::string::npos ? words[0] : "";
+  return (comparison || range) && words[0].ends_with(')') && !words[2].contains('(') ? words[0] : "";
 }
 
 std::vector<std::string> expectation_lines(const RunData& run) {
@@ -54,7 +54,7 @@ std::vector<std::string> expectation_lines(const RunData& run) {
     const double at = number_of(expectation["at_s"]);
     if (side.empty() || std::isnan(at) || (at >= end && shown.contains(side))) continue;
     const std::string line = side + (at < end ? " at " + short_seconds(at) : "") + ": " + expectation["value"].string();
-    if (std::find(lines.begin(), lines.end(), line) == lines.end()) lines.push_back(line);
+    if (!std::ranges::contains(lines, line)) lines.push_back(line);
   }
   return lines;
 }
@@ -63,7 +63,7 @@ std::vector<std::string> expectation_lines(const RunData& run) {
 // producers and another for groups, and `figures` tells the clients apart.
 const FigureRow* measured_figure(const std::string& expression, std::span<const FigureValue> figures) {
   const std::string call = expression.substr(expression.starts_with("max(") ? 4 : 0);
-  if (std::count(call.begin(), call.end(), '(') != 1) return nullptr;
+  if (std::ranges::count(call, '(') != 1) return nullptr;
   const std::size_t open = call.find('(');
   const std::string metric = call.substr(0, open),
                     client = call.substr(open + 1, call.find_first_of(",)", open) - open - 1);
@@ -206,9 +206,8 @@ std::vector<std::vector<std::string>> measured_lines(const std::vector<RunData>&
   for (const RunData& run : runs) expected.push_back(expectation_lines(run));
   // Lines that differ between the runs come first. A value of 0 usually only confirms that nothing happened.
   const auto rank = [&](const std::string& line) {
-    const bool common = std::all_of(expected.begin(), expected.end(), [&](const std::vector<std::string>& other) {
-      return std::find(other.begin(), other.end(), line) != other.end();
-    });
+    const bool common = std::ranges::all_of(
+        expected, [&](const std::vector<std::string>& other) { return std::ranges::contains(other, line); });
     return !common ? 0 : line.ends_with(": 0") ? 2 : 1;
   };
   for (std::size_t r = 0; r < runs.size(); ++r) {
@@ -218,7 +217,7 @@ std::vector<std::vector<std::string>> measured_lines(const std::vector<RunData>&
     std::vector<std::string> ranked = expected[r];
     stable_order(ranked, [&](const std::string& a, const std::string& b) { return rank(a) < rank(b); });
     for (const std::string& line : ranked)
-      if (std::find(own.begin(), own.end(), line) == own.end()) own.push_back(line);
+      if (!std::ranges::contains(own, line)) own.push_back(line);
   }
   return lines;
 }

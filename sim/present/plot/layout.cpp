@@ -50,7 +50,7 @@ double slide_lines(const Slide& chart) { return kHeight * chart.shape / chart.zo
 
 // Headings and labels must have exactly one line and must not be empty.
 std::string one_line(std::string text) {
-  std::replace(text.begin(), text.end(), '\n', ' ');
+  std::ranges::replace(text, '\n', ' ');
   return text.empty() ? " " : text;
 }
 
@@ -87,7 +87,7 @@ std::vector<Tick> thinned(const Axis& axis, double length, bool horizontal) {
   };
   std::size_t stride = 1;
   while (!fits(stride)) ++stride;
-  const bool has_choice = std::any_of(ticks.begin(), ticks.end(), [](const Tick& tick) { return tick.keeps_label; });
+  const bool has_choice = std::ranges::any_of(ticks, [](const Tick& tick) { return tick.keeps_label; });
   for (std::size_t i = 0; i < ticks.size(); ++i)
     if (has_choice ? stride > 1 && !ticks[i].keeps_label : i % stride != 0) ticks[i].label.clear();
   return ticks;
@@ -310,7 +310,7 @@ class Placement {
     const Axis& x = panel.x ? *panel.x : chart_.x;
     const Axis y = !panel.rows.empty() ? Axis{panel.height, 0, false, panel.rows} : panel.y.value_or(chart_.y);
     std::vector<Curve> curves = panel.guides;
-    curves.insert(curves.end(), panel.curves.begin(), panel.curves.end());
+    curves.append_range(panel.curves);
     if (curves.empty()) curves.push_back({1, 1, {{outside(x), y.low}}});
     const double left = widths_.left_of(column);
     panels_.number(screen_y(used_ + lines)).number(screen_y(used_));

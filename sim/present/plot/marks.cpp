@@ -34,11 +34,11 @@ std::vector<Mark> read_marks(const Csv& faults, double last) {
     std::string text = faults.text(row, label);
     // The label of a verb without words of its own ends with a blank.
     std::string verb = faults.text(row, faults.column("verb"));
-    std::replace(verb.begin(), verb.end(), '_', ' ');
+    std::ranges::replace(verb, '_', ' ');
     for (const auto& [name, words] : kVerbWords) verb = verb == name ? words : verb;
     if (text.starts_with(" have ")) text.insert(0, "some machines");
     if (text.ends_with(' ')) text = text.size() > 1 ? text.substr(0, text.size() - 1) + ": " + verb : verb;
-    std::replace(text.begin(), text.end(), '\n', ' ');
+    std::ranges::replace(text, '\n', ' ');
     text.erase(0, text.find_first_not_of(' '));
     const Mark mark{from,
                     std::fmin(to, last),

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/present/files/figure_lines.hpp"
 #include "sim/present/plot/seed_bands.hpp"
 
@@ -47,8 +49,8 @@ void add_harm_of_seeds(const std::vector<RunData>& runs, const std::string& vari
       ++seeds;
     }
     if (harmed > 0)
-      harms.push_back(std::string{row.label} + ": up to " + amount_text(row.figure, largest) + " in " +
-                      std::to_string(harmed) + " of " + std::to_string(seeds) + " seeds");
+      harms.push_back(
+          fmt::format("{}: up to {} in {} of {} seeds", row.label, amount_text(row.figure, largest), harmed, seeds));
   }
 }
 

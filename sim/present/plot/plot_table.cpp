@@ -118,7 +118,7 @@ const std::vector<PlotDefinition>& plot_table() {
 }
 
 bool has_value(const Points& points) {
-  return std::any_of(points.begin(), points.end(), [](const Curve::Point& point) { return !std::isnan(point.y); });
+  return std::ranges::any_of(points, [](const Curve::Point& point) { return !std::isnan(point.y); });
 }
 
 Points in_range(Points points, const SlideOptions& options) {
@@ -200,7 +200,7 @@ PlotRow plot_row(const PlotDefinition& definition, const std::vector<RunData>& r
   for (const auto& [quantity, use] : definition.quantities) {
     std::vector<DataLine> lines = lines_of(quantity, row.shape, runs, options);
     const auto is_zero = [](const DataLine& line) { return highest(line.points) == 0; };
-    if (use == ColumnUse::if_any && std::all_of(lines.begin(), lines.end(), is_zero)) continue;
+    if (use == ColumnUse::if_any && std::ranges::all_of(lines, is_zero)) continue;
     for (DataLine& line : lines) {
       if (quantity.figure == Figure::at_risk && !has_row_at_risk(runs[line.run], line.client)) continue;
       line.secondary = use == ColumnUse::secondary;
@@ -223,8 +223,8 @@ std::string featured_partition(const std::vector<RunData>& runs) {
   for (const RunData& run : runs) {
     const std::vector<std::string> lines = expressions_of(run);
     for (const std::string& partition : clients_with_column(run.offsets, " log_end")) {
-      const auto names_it = [&](const std::string& line) { return line.find("(" + partition) != std::string::npos; };
-      const std::pair rank{std::count_if(lines.begin(), lines.end(), names_it),
+      const auto names_it = [&](const std::string& line) { return line.contains("(" + partition); };
+      const std::pair rank{std::ranges::count_if(lines, names_it),
                            highest(run.points(&RunData::offsets, partition + " log_end"))};
       if (rank.second == 0 || !(rank > best_rank)) continue;
       best = partition;
@@ -265,8 +265,8 @@ PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& option
         row.lines.push_back({r, "", "log end on " + broker, points(column)});
         row.lines.back().figure = truncation_figure(broker, row.lines.back().points);
       }
-    if (!std::equal(stable.begin(), stable.end(), watermark.begin(), watermark.end(),
-                    [](const Curve::Point& a, const Curve::Point& b) { return !(a.y < b.y); }))
+    if (!std::ranges::equal(stable, watermark,
+                            [](const Curve::Point& a, const Curve::Point& b) { return !(a.y < b.y); }))
       row.lines.push_back({r, "", "last stable offset", stable});
     if (start_moves) row.lines.push_back({r, "", "log start", start});
   }
@@ -278,7 +278,7 @@ PlotRow partition_lag_row(const std::vector<RunData>& runs, const SlideOptions& 
   PlotRow row{.title = "Committed lag of each partition", .shape = Shape::level, .by_partition = true};
   for (std::size_t r = 0; r < runs.size(); ++r) {
     for (const Mark& mark : runs[r].marks)
-      if (mark.verb.find("partitions") != std::string::npos) row.title = "Committed lag of each initial partition";
+      if (mark.verb.contains("partitions")) row.title = "Committed lag of each initial partition";
     const bool has_groups = clients_with_column(runs[r].committed_lag, "").size() > 1;
     for (const std::string& column : runs[r].committed_lag.names)
       if (const std::size_t blank = column.find(' ');
@@ -294,7 +294,7 @@ std::string outer_functions(const std::string& expression) {
   std::string names = expression.substr(0, expression.find_first_not_of("abcdefghijklmnopqrstuvwxyz_("));
   names.erase(names.rfind('(') + 1);
   if (names.empty()) return expression;
-  return names.append(static_cast<std::size_t>(std::count(names.begin(), names.end(), '(')), ')');
+  return names.append(static_cast<std::size_t>(std::ranges::count(names, '(')), ')');
 }
 
 // A column of RunData::curves is named "LABEL [UNIT]". Metrics share a panel if they have the same unit and heading.
@@ -312,7 +312,7 @@ std::vector<PlotRow> metric_rows(const std::vector<RunData>& runs, const SlideOp
       const std::size_t comma = label.starts_with(expressions[i]) ? std::string::npos : label.find(", ");
       const bool has_heading = comma != std::string::npos && label.substr(comma) != ", cumulative";
       const std::string heading = has_heading ? label.substr(0, comma) : outer_functions(expressions[i]);
-      const auto index = static_cast<std::size_t>(std::find(keys.begin(), keys.end(), heading + unit) - keys.begin());
+      const auto index = static_cast<std::size_t>(std::ranges::find(keys, heading + unit) - keys.begin());
       if (index == keys.size()) {
         keys.push_back(heading + unit);
         rows.push_back({.title = "", .shape = Shape::metric});
@@ -357,7 +357,7 @@ std::vector<PlotRow> rows_of(std::string_view plot, const std::vector<RunData>& 
     });
   }
   std::erase_if(rows, [](const PlotRow& row) {
-    return std::all_of(row.lines.begin(), row.lines.end(), [](const DataLine& line) { return line.secondary; });
+    return std::ranges::all_of(row.lines, [](const DataLine& line) { return line.secondary; });
   });
   return rows;
 }

@@ -22,12 +22,12 @@ namespace fs = std::filesystem;
 // called checkout-1.
 std::string producer_of(const std::string& stem, const Csv& throughput) {
   std::string plain = stem;
-  std::replace(plain.begin(), plain.end(), '+', '-');
+  std::ranges::replace(plain, '+', '-');
   for (const std::string& column : throughput.names) {
     std::string name = column.substr(0, column.find(' '));
     if (name == stem) return name;
     std::string file = name;
-    std::replace(file.begin(), file.end(), '/', '-');
+    std::ranges::replace(file, '/', '-');
     if (file == plain) return name;
   }
   return stem;
@@ -117,7 +117,7 @@ Points RunData::points(Csv RunData::*series, const std::string& column) const {
       for (Curve::Point& sample : found)
         for (const Curve::Point& exact : between->second)
           if (exact.x == sample.x) sample.y = exact.y;
-    found.insert(found.begin(), between->second.begin(), between->second.end());
+    found.insert_range(found.begin(), between->second);
   }
   if (series == &RunData::committed_lag)
     for (const Mark& gap : lag_gaps_of(*this, column)) {
@@ -141,7 +141,7 @@ std::vector<std::string> clients_with_column(const Csv& series, std::string_view
   std::vector<std::string> names;
   for (std::size_t i = 1; i < series.names.size(); ++i)
     if (const std::string& column = series.names[i]; column.ends_with(ending))
-      if (std::string name = column.substr(0, column.size() - ending.size()); name.find(' ') == std::string::npos)
+      if (std::string name = column.substr(0, column.size() - ending.size()); !name.contains(' '))
         names.push_back(std::move(name));
   return names;
 }

@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/median.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 
@@ -73,7 +75,7 @@ DataLine median_line(const std::vector<const DataLine*>& seeds, const PlotRow& r
   if (median.colour == Palette::pale_orange) median.colour = Hue::in_producer;  // it is a line, and no area
   for (std::size_t i = 0; i < positions.size(); ++i) {
     std::vector<double>& values = known[i];
-    std::sort(values.begin(), values.end());
+    std::ranges::sort(values);
     if (values.empty()) values.push_back(std::nan(""));
     median.points.push_back({positions[i], median_of_sorted(values)});
     median.low.push_back({positions[i], values.front()});
@@ -85,7 +87,7 @@ DataLine median_line(const std::vector<const DataLine*>& seeds, const PlotRow& r
 // The time by which the first fault of the run is earlier than that of the reference.
 double fault_shift(const RunData& run, const RunData& reference) {
   const auto first_fault = [](const RunData& of) {
-    const auto fault = std::find_if(of.marks.begin(), of.marks.end(), [](const Mark& mark) { return mark.fault; });
+    const auto fault = std::ranges::find_if(of.marks, [](const Mark& mark) { return mark.fault; });
     return fault == of.marks.end() ? std::nan("") : fault->begin;
   };
   const double shift = first_fault(reference) - first_fault(run);
@@ -93,7 +95,7 @@ double fault_shift(const RunData& run, const RunData& reference) {
 }
 
 const RunData& first_of_variant(const std::vector<RunData>& runs, const RunData& run) {
-  return *std::find_if(runs.begin(), runs.end(), [&](const RunData& other) { return other.variant == run.variant; });
+  return *std::ranges::find_if(runs, [&](const RunData& other) { return other.variant == run.variant; });
 }
 
 }  // namespace
@@ -103,17 +105,15 @@ std::string seeds_subheading(const std::vector<RunData>& runs, std::size_t varia
   bool is_aligned = false;
   for (const RunData& run : runs)
     is_aligned = is_aligned || std::abs(fault_shift(run, first_of_variant(runs, run))) > kVisible;
-  return "Median and range of " + std::to_string(runs.size() / variants) + " seeds" +
-         (is_aligned ? ", aligned at the first fault" : "") + ". Events and causes are those of seed " +
-         runs.front().result["seed"].text() + ".";
+  return fmt::format("Median and range of {} seeds{}. Events and causes are those of seed {}.", runs.size() / variants,
+                     is_aligned ? ", aligned at the first fault" : "", runs.front().result["seed"].text());
 }
 
 bool has_several_seeds(const std::vector<RunData>& runs) {
   std::set<std::string> variants, cases;
   for (const RunData& run : runs) {
     const std::string seed = "seed-" + run.result["seed"].text();
-    if (run.scenario != runs.front().scenario || run.folder.find(seed) == std::string::npos || !run.label.empty())
-      return false;
+    if (run.scenario != runs.front().scenario || !run.folder.contains(seed) || !run.label.empty()) return false;
     variants.insert(run.variant);
     cases.insert(seed + " " + run.variant);
   }

@@ -27,12 +27,11 @@ void check_clients(const std::vector<RunData>& runs, const SlideOptions& options
   for (const RunData& run : runs)
     for (std::size_t i = 1; i < run.records.names.size(); ++i)
       if (std::string name = run.records.names[i].substr(0, run.records.names[i].find(' '));
-          std::count(known.begin(), known.end(), name) == 0)
+          !std::ranges::contains(known, name))
         known.push_back(std::move(name));
   for (const std::string& client : options.clients) {
     const SlideOptions chosen{.clients = {client}};
-    if (std::any_of(known.begin(), known.end(), [&](const std::string& name) { return chosen.includes(name); }))
-      continue;
+    if (std::ranges::any_of(known, [&](const std::string& name) { return chosen.includes(name); })) continue;
     throw OutputError{"--client: there is no client '" + client + "'; the clients are: " + joined(known, ", ")};
   }
 }
@@ -41,7 +40,7 @@ std::string scenario_title(const std::vector<RunData>& runs) {
   const RunData& first = runs.front();
   if (runs.size() == 1) return first.scenario + (first.variant.empty() ? "" : " [" + first.variant + "]");
   const bool same_scenario =
-      std::all_of(runs.begin(), runs.end(), [&](const RunData& run) { return run.scenario == first.scenario; });
+      std::ranges::all_of(runs, [&](const RunData& run) { return run.scenario == first.scenario; });
   return same_scenario ? first.scenario : std::to_string(runs.size()) + " runs side by side";
 }
 
@@ -87,7 +86,7 @@ Slide default_slide(const std::vector<RunData>& runs, const SlideOptions& option
 }  // namespace
 
 bool SlideOptions::includes(const std::string& client) const {
-  return clients.empty() || std::any_of(clients.begin(), clients.end(), [&](const std::string& chosen) {
+  return clients.empty() || std::ranges::any_of(clients, [&](const std::string& chosen) {
            return client == chosen || client.starts_with(chosen + "/");
          });
 }
@@ -128,12 +127,11 @@ Slide slide_chart(const std::vector<RunData>& runs, SlideOptions options) {
   if (!options.plots.empty()) {
     if (std::optional<Slide> slide = named_chart(runs, options)) return std::move(*slide);
     const auto has_no_data = [&](const std::string& name) { return rows_of(name, runs, options).empty(); };
-    throw OutputError{"the plot '" + *std::find_if(options.plots.begin(), options.plots.end(), has_no_data) +
+    throw OutputError{"the plot '" + *std::ranges::find_if(options.plots, has_no_data) +
                       "' has no data in this run; choose another plot, client or time range"};
   }
   // The scenario's plots apply unless the options ask for something that they cannot show.
-  if (const std::vector<std::string>& own = runs.front().plots;
-      std::all_of(own.begin(), own.end(), [&](const std::string& name) {
+  if (const std::vector<std::string>& own = runs.front().plots; std::ranges::all_of(own, [&](const std::string& name) {
         if (name == kMetricPlots) return options.clients.empty();
         const PlotName* plot = find_plot(name);
         return plot != nullptr && (plot->over_time || !(options.from || options.to)) &&

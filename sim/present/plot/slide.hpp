@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/present/plot/layout.hpp"
 #include "sim/present/plot/run_data.hpp"
 #include "sim/scenario/model/plot_names.hpp"
@@ -53,8 +55,8 @@ Axis time_axis_of(const std::vector<RunData>& runs, const SlideOptions& options,
 template <class Picture>
 void leave_out(std::size_t shown, std::size_t total, const char* which, const char* noun, const char* option,
                Picture& picture) {
-  const std::string remark = which + std::to_string(shown) + " of " + std::to_string(total) + " " + noun;
-  if (shown >= total || picture.remark.find(remark) != std::string::npos) return;
+  const std::string remark = fmt::format("{}{} of {} {}", which, shown, total, noun);
+  if (shown >= total || picture.remark.contains(remark)) return;
   picture.remark += (picture.remark.empty() ? "" : "; ") + remark;
   if (option != nullptr) picture.advice = "the picture shows " + remark + "; choose others with " + option;
 }

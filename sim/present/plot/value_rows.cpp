@@ -34,8 +34,7 @@ std::vector<std::string> cell_lines(std::string text, double width, double max_l
 std::optional<std::vector<std::string>> items_in_lines(const std::vector<std::string>& lines,
                                                        const std::string& label) {
   const std::string start = label + ": [";
-  const auto line =
-      std::find_if(lines.begin(), lines.end(), [&](const std::string& text) { return text.starts_with(start); });
+  const auto line = std::ranges::find_if(lines, [&](const std::string& text) { return text.starts_with(start); });
   if (line == lines.end() || line->find_first_of("[]\"", start.size()) != line->size() - 1) return std::nullopt;
   std::vector<std::string> items;
   for (std::size_t begin = start.size(); begin + 1 < line->size();) {
@@ -118,7 +117,7 @@ std::string in_words(std::string label, const RunData& run) {
 }
 
 bool varies(const ValueRow& row) {
-  return std::any_of(row.numbers.begin(), row.numbers.end(), [&](double number) {
+  return std::ranges::any_of(row.numbers, [&](double number) {
     return value_text(number, row.unit) != value_text(row.numbers.front(), row.unit);
   });
 }
@@ -156,10 +155,10 @@ std::vector<ValueRow> number_rows(const std::vector<RunData>& runs) {
 int colour_of_item(const ValueRow& row, std::size_t run, std::size_t index) {
   const std::vector<std::string>& items = row.lists[run];
   if (!row.records && (items[index] == "none" || items[index] == "gap")) return Palette::pale_grey;
-  if (row.records && &*std::find(items.begin(), items.end(), items[index]) != &items[index]) return Hue::repeated;
+  if (row.records && &*std::ranges::find(items, items[index]) != &items[index]) return Hue::repeated;
   for (const std::vector<std::string>& other : row.lists) {
     if (!row.records && other.size() == 1 && other[0] == "none") continue;  // its grey box shows the difference
-    if (std::find(other.begin(), other.end(), items[index]) == other.end()) return Palette::purple;
+    if (!std::ranges::contains(other, items[index])) return Palette::purple;
   }
   return Palette::pale_blue;
 }
@@ -189,8 +188,7 @@ void draw_items(const ValueRow& row, std::size_t run, double min_width, const Bo
     panel.boxes.push_back({x, right, area.bottom, area.top, colour});
     panel.labels.push_back({(x + right - text_width(text)) / 2, y, text, text_colour_on(colour)});
     const auto explains = [&](const LegendEntry& entry) { return entry.colour == colour; };
-    if ((colour == Hue::repeated || colour == Palette::purple) &&
-        std::none_of(chart.legend.begin(), chart.legend.end(), explains))
+    if ((colour == Hue::repeated || colour == Palette::purple) && std::ranges::none_of(chart.legend, explains))
       chart.legend.push_back({Stroke::square, colour,
                               colour == Hue::repeated ? "repeated value" : "value that another variant does not have"});
     x = right + kItemGap;
@@ -201,10 +199,9 @@ int colour_of_bar(const ValueRow& row, const std::vector<ValueRow>& rows) {
   if (row.colour != Hue::neutral) return row.colour;
   std::vector<std::string> scales;
   for (const ValueRow& other : rows)
-    if (other.lists.empty() && other.colour == Hue::neutral &&
-        std::count(scales.begin(), scales.end(), other.scale) == 0)
+    if (other.lists.empty() && other.colour == Hue::neutral && !std::ranges::contains(scales, other.scale))
       scales.push_back(other.scale);
-  const auto index = std::find(scales.begin(), scales.end(), row.scale) - scales.begin();
+  const auto index = std::ranges::find(scales, row.scale) - scales.begin();
   return palette_colour(static_cast<std::size_t>(index));
 }
 
@@ -229,12 +226,12 @@ void draw_number(const ValueRow& row, std::size_t run, const std::vector<ValueRo
 std::vector<ValueRow> value_rows(const std::vector<RunData>& runs) {
   std::vector<ValueRow> rows = number_rows(runs);
   for (ValueRow& row : word_rows(runs))
-    if (std::none_of(rows.begin(), rows.end(), [&](const ValueRow& other) { return other.label == row.label; }))
+    if (std::ranges::none_of(rows, [&](const ValueRow& other) { return other.label == row.label; }))
       rows.push_back(std::move(row));
   for (ValueRow& row : list_rows(runs)) rows.push_back(std::move(row));
   const std::vector<std::string> labels = runs.front().result["shown_values"].keys();
   stable_order(rows, [&](const ValueRow& a, const ValueRow& b) {
-    return std::find(labels.begin(), labels.end(), a.label) < std::find(labels.begin(), labels.end(), b.label);
+    return std::ranges::find(labels, a.label) < std::ranges::find(labels, b.label);
   });
   for (ValueRow& row : rows)
     row.words = in_words(row.label, runs.front()) + (row.scale == row.unit ? "" : " (own scale)");

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/slide.hpp"
 #include "sim/present/plot/value_rows.hpp"
@@ -68,7 +69,7 @@ std::optional<Slide> bars_slide(const std::vector<RunData>& runs, const SlideOpt
   if (metrics.front().differs) std::erase_if(metrics, [](const ComparedMetric& metric) { return !metric.differs; });
   Slide chart = empty_slide(runs, options);
   // The lines of `show` say what the scenario is about.
-  if (std::any_of(metrics.begin(), metrics.end(), [](const ComparedMetric& metric) { return metric.shown; })) {
+  if (std::ranges::any_of(metrics, [](const ComparedMetric& metric) { return metric.shown; })) {
     std::erase_if(metrics, [](const ComparedMetric& metric) { return !metric.shown; });
     leave_out(kMaxMetrics, metrics.size(), "", "values", nullptr, chart);
     std::vector<ComparedMetric> drawn;
@@ -101,14 +102,14 @@ std::optional<Slide> values_slide(const std::vector<RunData>& runs, const SlideO
   for (const RunData& run : runs) {
     const std::string settings = run.presentation["variant_settings"].string();
     if (runs.size() == 1) break;
-    const bool is_release = settings.starts_with("kafka=") && settings.find(',') == std::string::npos &&
+    const bool is_release = settings.starts_with("kafka=") && !settings.contains(',') &&
                             name_of(runs, run) == run.variant && run.variant.starts_with("kafka-");
     headers.emplace_back(is_release ? "Kafka " + settings.substr(6) : name_of(runs, run), is_release ? "" : settings);
   }
-  if (runs.size() > 1 && std::all_of(rows.begin(), rows.end(), is_same_in_all_runs)) {
-    std::string names;
-    for (const auto& header : headers) names += (names.empty() ? "" : ", ") + header.first;
-    headers = {{"same in all variants: " + names, ""}};
+  if (runs.size() > 1 && std::ranges::all_of(rows, is_same_in_all_runs)) {
+    std::vector<std::string> names;
+    for (const auto& header : headers) names.push_back(header.first);
+    headers = {{"same in all variants: " + joined(names, ", "), ""}};
   }
   if (headers.size() <= 3) chart.zoom *= rows.size() <= 4 && headers.size() <= 2 ? 1.3 : 1.12;
   const auto drawn = [&](double pitch) {

@@ -36,7 +36,7 @@ JsonValue stored_sweep(const JsonValue& definition) {
   std::set<std::string> names;  // two old names can have the same successor
   older::each_at(sweep, "measures/*", [&](older::Json& metric) {
     if (const std::string figure = older::text_at(metric, "figure"); !figure.empty())
-      metric["figure"] = older::MetricNames{}.of(NameKind::metric, figure, "");
+      metric["figure"] = older::MetricNames{}.of(older::NameKind::metric, figure, "");
     // A sweep without `show` had a fixed list of metrics, and some of them are no figures.
     if (older::text_at(metric, "use") == "basic") metric["use"] = metric.contains("figure") ? "summary" : "shown";
     if (names.insert(older::text_at(metric, "name")).second) metrics.push_back(metric);

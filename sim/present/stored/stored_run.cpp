@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/files/result_json.hpp"
@@ -38,7 +40,7 @@ std::uint64_t version_of_run(const fs::path& folder, const JsonValue& result) {
 StoredRun::StoredRun(fs::path folder) : folder_{std::move(folder)}, result_{read_json(*folder_ / "result.json")} {
   const std::uint64_t version = version_of_run(*folder_, result_);
   if (version > kResultSchemaVersion)
-    throw OutputError{folder_->string() + ": has format version " + std::to_string(version) + "; use a later kafkasim"};
+    throw OutputError{fmt::format("{}: has format version {}; use a later kafkasim", folder_->string(), version)};
   if (version == kResultSchemaVersion) return;
   older::Run run;
   for (const auto& [file, document] : run.documents()) *document = older::parse(content_if_present(*folder_ / file));

@@ -65,7 +65,7 @@ std::optional<StoredScenario> stored_scenario(const std::string& file) {
   const std::string name = path.lexically_relative(*directory).string();
   const JsonValue run = read_json(*directory / "run.json"), sweep = read_json(*directory / "sweep.json");
   const std::vector<std::string> files = run["files"].strings();
-  const bool is_of_run = std::count(files.begin(), files.end(), name) > 0;
+  const bool is_of_run = std::ranges::contains(files, name);
   if (!is_of_run && sweep["scenario"]["file"].string() != name) return std::nullopt;
   const std::optional<std::string> text = read_text_file(file).text;
   if (!text) return std::nullopt;
@@ -97,6 +97,6 @@ void convert_linked_scenario(std::string& text, std::vector<std::string>& sets) 
   sets = std::move(converted.sets);
 }
 
-std::string linked_lesson(const std::string& name) { return older::new_name(NameKind::lesson, name); }
+std::string linked_lesson(const std::string& name) { return older::new_name(older::NameKind::lesson, name); }
 
 }  // namespace kafkasim::sim

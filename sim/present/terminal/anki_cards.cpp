@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
@@ -10,11 +12,10 @@ namespace {
 // Escapes HTML, the field syntax, and the characters with which Anki starts sounds, formulas and cloze deletions. The
 // element around the text keeps a spreadsheet from reading a formula, and Anki from reading a comment.
 std::string anki_paragraph(std::string text) {
-  std::replace_if(text.begin(), text.end(), [](char c) { return c == '\n' || c == '\t'; }, ' ');
+  std::ranges::replace_if(text, [](char c) { return c == '\n' || c == '\t'; }, ' ');
   std::string html = "<div>";
   for (const char c : printable_line(text))
-    html += std::string_view{"&<>\"[{\\"}.find(c) == std::string_view::npos ? std::string{c}
-                                                                            : "&#" + std::to_string(c) + ";";
+    html += !std::string_view{"&<>\"[{\\"}.contains(c) ? std::string{c} : "&#" + std::to_string(c) + ";";
   return html + "</div>";
 }
 
@@ -38,10 +39,10 @@ std::string anki_cards(const DrillQuestion& question, const std::string& tag) {
   const std::string front = anki_paragraph(asked.question), answer = anki_paragraph(asked.answers[right.front()].text);
   std::string cards = front + "<ol>";
   for (const AnswerResult& choice : asked.answers) cards += "<li>" + anki_paragraph(choice.text) + "</li>";
-  cards += "</ol>\t<b>" + answer + "</b>" + anki_paragraph(asked.overlooked) + tags + "\n";
+  cards += fmt::format("</ol>\t<b>{}</b>{}{}\n", answer, anki_paragraph(asked.overlooked), tags);
   if (asked.next.empty() || asked.next_answer.empty()) return cards;
-  return cards + front + "<i>" + answer + "</i><b>" + anki_paragraph(asked.next) + "</b>\t" +
-         anki_paragraph(asked.next_answer) + tags + "\n";
+  return fmt::format("{}{}<i>{}</i><b>{}</b>\t{}{}\n", cards, front, answer, anki_paragraph(asked.next),
+                     anki_paragraph(asked.next_answer), tags);
 }
 
 }  // namespace kafkasim::sim

@@ -5,7 +5,6 @@
 #include <type_traits>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/record/recorder/labels.hpp"
@@ -63,7 +62,7 @@ void add_settings(const Config& config, const Rules& rules, const SetupSource& s
   };
   for (const auto& setting : setting_values(config))
     if (is_mentioned(source.question, setting.first) ||
-        (!has_element(defaults, setting) && source.file.find(setting.first) != std::string_view::npos &&
+        (!std::ranges::contains(defaults, setting) && source.file.contains(setting.first) &&
          setting.first != "auto.offset.reset"))
       facts.push_back(setting_fact(setting.first, setting.second));
 }
@@ -146,7 +145,7 @@ SetupItem group_of(const GroupSpec& spec, const ShareBrokerConfig& broker, const
   if (spec.share()) {
     const SettingValues defaults = default_share_member_values({});
     for (const auto& setting : member_setting_values(member, broker))
-      if (!has_element(defaults, setting) || source.question.find(setting.first) != std::string::npos)
+      if (!std::ranges::contains(defaults, setting) || source.question.contains(setting.first))
         facts.push_back(setting_fact(setting.first, setting.second));
     return group;
   }
@@ -191,9 +190,8 @@ std::vector<SetupItem> setup_items(const Scenario& scenario, const SetupSource& 
   for (const ProducerSpec& producer : scenario.producers) {
     const std::string client = without_instance(producer.name);
     if (!producer.member.empty() || items.back().name == client) continue;  // one instance represents all
-    const auto instances =
-        std::count_if(scenario.producers.begin(), scenario.producers.end(),
-                      [&](const ProducerSpec& other) { return other.name.starts_with(client + "/"); });
+    const auto instances = std::ranges::count_if(
+        scenario.producers, [&](const ProducerSpec& other) { return other.name.starts_with(client + "/"); });
     add(producer_of(producer, source), producer.topics);
     items.back().name = client;
     if (instances > 1) items.back().facts.front().set({"instances", instances});
@@ -202,7 +200,7 @@ std::vector<SetupItem> setup_items(const Scenario& scenario, const SetupSource& 
     std::vector<std::string> read = group.topics;
     for (const AssignedPartition& assigned : group.assign) read.push_back(assigned.topic);
     for (const MemberSpec& member : group.members) {
-      read.insert(read.end(), member.topics.begin(), member.topics.end());
+      read.append_range(member.topics);
       for (const RetryTopic& retry : member.failure.retry_topics) read.push_back(retry.topic);
       for (const std::string& to : {member.failure.dead_letter, member.pipeline.to})
         if (!to.empty()) read.push_back(to);
@@ -240,17 +238,16 @@ void keep_relevant_items(const AskSpec& ask, std::vector<SetupItem>& items) {
   std::set<std::string> words, destinations;
   for (const AnswerSpec& answer : ask.answers) add_words(answer.lines, words);
   for (const SetupItem& item : items)
-    if (!item.name.empty() && words.contains(item.name))
-      destinations.insert(item.destinations.begin(), item.destinations.end());
+    if (!item.name.empty() && words.contains(item.name)) destinations.insert_range(item.destinations);
   if (destinations.empty()) return;
   const auto concerned = [&](const SetupItem& item) {
-    return std::any_of(item.destinations.begin(), item.destinations.end(),
-                       [&](const std::string& place) { return destinations.contains(place); });
+    return std::ranges::any_of(item.destinations,
+                               [&](const std::string& place) { return destinations.contains(place); });
   };
   for (std::size_t before = 0; before != destinations.size();) {
     before = destinations.size();
     for (const SetupItem& item : items)
-      if (item.reads && concerned(item)) destinations.insert(item.destinations.begin(), item.destinations.end());
+      if (item.reads && concerned(item)) destinations.insert_range(item.destinations);
   }
   std::erase_if(items, [&](const SetupItem& item) { return !concerned(item); });
 }
@@ -268,7 +265,7 @@ std::vector<std::string> setup_lines(const std::vector<std::shared_ptr<const Sce
     for (const SetupItem& other : setup_items(*variant, source))
       for (SetupItem& item : items)
         if (item.name == other.name)
-          std::erase_if(item.facts, [&](const Message& fact) { return !has_element(other.facts, fact); });
+          std::erase_if(item.facts, [&](const Message& fact) { return !std::ranges::contains(other.facts, fact); });
   std::vector<std::string> lines;
   for (const SetupItem& item : items) {
     std::string line = say(item.title, {{"name", item.name}});

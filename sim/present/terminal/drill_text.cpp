@@ -15,8 +15,8 @@ constexpr std::size_t kDrillClockWidth = 10;
 
 // Whether the timeline entry with this id only waits, and does nothing to the cluster.
 bool is_wait(const Scenario& scenario, const std::string& id) {
-  return std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                     [&](const Entry& entry) { return entry.is<verbs::Wait>() && entry.id == id; });
+  return std::ranges::any_of(scenario.timeline,
+                             [&](const Entry& entry) { return entry.is<verbs::Wait>() && entry.id == id; });
 }
 
 // The actions up to `until` and the cluster's reactions. Lines with findings are omitted, as they would give away the

@@ -41,10 +41,10 @@ void add_seed_cells(TableLine& line, std::span<const RunCheck> checks, const std
                     VerdictCells cells) {
   std::vector<CheckVerdict> verdicts;
   for (const RunCheck& check : checks) verdicts.push_back(check.verdict);
-  const auto failures = static_cast<std::size_t>(std::count(verdicts.begin(), verdicts.end(), CheckVerdict::failed));
+  const auto failures = static_cast<std::size_t>(std::ranges::count(verdicts, CheckVerdict::failed));
   // A run lists a wait or a call only if it fails.
-  if (failures > 0) std::replace(verdicts.begin(), verdicts.end(), CheckVerdict::absent, CheckVerdict::passed);
-  std::sort(verdicts.begin(), verdicts.end());
+  if (failures > 0) std::ranges::replace(verdicts, CheckVerdict::absent, CheckVerdict::passed);
+  std::ranges::sort(verdicts);
   for (const CheckVerdict verdict : {verdicts.front(), median_of_sorted(verdicts), verdicts.back()}) {
     line.cells.push_back(verdict_word(verdict, cells));
     line.failed.push_back(verdict == CheckVerdict::failed);
@@ -94,7 +94,7 @@ void add_left_out_line(PrintedTable& table, std::span<const Result> runs, const 
 }  // namespace
 
 bool ExpectationRow::has(CheckVerdict verdict) const {
-  return std::any_of(by_run.begin(), by_run.end(), [&](const RunCheck& check) { return check.verdict == verdict; });
+  return std::ranges::any_of(by_run, [&](const RunCheck& check) { return check.verdict == verdict; });
 }
 
 std::vector<ExpectationRow> expectation_rows(std::span<const Result> runs) {
@@ -103,12 +103,12 @@ std::vector<ExpectationRow> expectation_rows(std::span<const Result> runs) {
   for (std::size_t run = 0; run < runs.size(); ++run) {
     const auto add = [&](const ExpectationResult& result, CheckVerdict verdict) {
       std::vector<std::size_t>& known = rows_by_text[result.text];
-      auto place = std::find_if(known.begin(), known.end(), [&](std::size_t row) {
+      auto place = std::ranges::find_if(known, [&](std::size_t row) {
         const ExpectationResult* own = rows[row].by_run[run].result;
         return (own != nullptr ? own : rows[row].first)->line == result.line;
       });
       const auto is_free = [&](std::size_t row) { return rows[row].by_run[run].result == nullptr; };
-      if (place == known.end()) place = std::find_if(known.begin(), known.end(), is_free);
+      if (place == known.end()) place = std::ranges::find_if(known, is_free);
       if (place == known.end()) {
         place = known.insert(place, rows.size());
         rows.push_back({&result, std::vector<RunCheck>(runs.size())});

@@ -106,7 +106,7 @@ class PartitionDrawing {
     for (const BoxRow& row : rows_) {
       for (const auto& [offset, cell] : row.cells) {
         widths[offset] = std::max(widths[offset], width(cell) + 1);
-        if (cell.starts_with('[') && cell.find(' ') != std::string::npos) marked.push_back(offset);
+        if (cell.starts_with('[') && cell.contains(' ')) marked.push_back(offset);
       }
       if (row.at >= 0 || !row.cells.empty()) marked.push_back(row.at >= 0 ? row.at : row.cells.rbegin()->first);
     }

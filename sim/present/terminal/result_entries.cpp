@@ -209,10 +209,10 @@ std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, boo
     for (const SharedHarm& earlier : shown)
       if (const std::string& client = earlier.front().problem->client;
           earlier.front().statement().has_template_of(harms.front().statement()) &&
-          client != harms.front().problem->client && std::count(clients.begin(), clients.end(), client) == 0)
+          client != harms.front().problem->client && !std::ranges::contains(clients, client))
         clients.push_back(client);
     if (const std::string& client = harms.front().problem->client; !with_all && clients.size() >= kMostClients) {
-      if (std::count(more_clients.begin(), more_clients.end(), client) == 0) more_clients.push_back(client);
+      if (!std::ranges::contains(more_clients, client)) more_clients.push_back(client);
       continue;
     }
     shown.push_back(harms);

@@ -2,6 +2,8 @@
 #include <map>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/coverage_text.hpp"
 #include "sim/present/terminal/style.hpp"
@@ -70,7 +72,7 @@ std::string seeds_text(const std::vector<Result>& results, const TextOptions& op
     text += style(Colour::bold, line) + "\n";
   text += expectation_table_text(results, options);
   if (with_warnings) text += warnings_text(shown_warnings(results), options);
-  const std::string seeds = std::to_string(results.front().seed) + ".." + std::to_string(results.back().seed);
+  const std::string seeds = fmt::format("{}..{}", results.front().seed, results.back().seed);
   // One run stands for all in what `--focus` has left out.
   const Result* example = &results.front();
   for (const Result& result : results)

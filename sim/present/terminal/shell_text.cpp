@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/reader/fault_sets.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
@@ -26,7 +28,7 @@ std::string repeatable_set(const std::string& set) {
 // No shell treats these characters specially, except that zsh expands a word that begins with '='.
 bool is_safe_in_shell(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-         std::string_view{"_-./:,+@="}.find(c) != std::string_view::npos;
+         std::string_view{"_-./:,+@="}.contains(c);
 }
 
 // Lets printf write a word with characters that a terminal must not get: "$(printf 'a\033b')". Not every sh has the
@@ -45,7 +47,7 @@ std::string escaped_word(std::string_view word) {
 }  // namespace
 
 std::string shell_word(const std::string& word) {
-  if (!word.empty() && word.front() != '=' && std::all_of(word.begin(), word.end(), is_safe_in_shell)) return word;
+  if (!word.empty() && word.front() != '=' && std::ranges::all_of(word, is_safe_in_shell)) return word;
   if (printable_line(word) != word) return escaped_word(word);
   std::string text = "'";
   for (const char c : word) text += c == '\'' ? std::string{"'\\''"} : std::string{c};
@@ -76,7 +78,7 @@ std::string variant_options(const std::vector<std::string>& names) {
 }
 
 std::string replay_command(const std::string& file, std::uint64_t seed, const std::vector<std::string>& sets) {
-  return "kafkasim run " + shell_path(file) + " --seed " + std::to_string(seed) + set_options(sets);
+  return fmt::format("kafkasim run {} --seed {}{}", shell_path(file), seed, set_options(sets));
 }
 
 }  // namespace kafkasim::sim

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "sim/record/result/alert_figures.hpp"
@@ -48,11 +49,10 @@ Message series_line(const SeriesSummary& summary, std::vector<std::string> subje
     subjects.resize(kMaxSubjects - 1);
     subjects.push_back(say("summary.alert.more-subjects", {{"count", count - subjects.size()}}));
   }
-  std::string subject;
-  for (const std::string& next : subjects) subject += (subject.empty() ? "" : "; ") + next;
+  std::erase(subjects, "");
   Message line{id,
                {{"name", alert.name},
-                {"subject", subject},
+                {"subject", joined(subjects, "; ")},
                 {"pending", alert.pending},
                 {"firing", alert.firing},
                 {"end", alert.end}}};
@@ -89,7 +89,7 @@ std::vector<Message> alert_lines(const std::vector<AlertFigures>& alerts) {
   std::vector<Message> lines;
   std::vector<std::string> shown;
   for (const AlertFigures& alert : alerts) {
-    if (std::find(shown.begin(), shown.end(), alert.name) != shown.end()) continue;
+    if (std::ranges::contains(shown, alert.name)) continue;
     shown.push_back(alert.name);
     add_rule_lines(alerts, alert.name, lines);
   }

@@ -1,5 +1,6 @@
 // The table of the final partition assignment.
 #include "sim/common/text/message.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "sim/present/terminal/table_cells.hpp"
 #include "sim/present/terminal/table_layout.hpp"
@@ -10,14 +11,15 @@ namespace {
 // Lists partitions and names each topic only once: "orders-0, 1, 2, invoices-4".
 std::string owned_text(const std::vector<std::string>& partitions) {
   if (partitions.empty()) return say("summary.assignment.idle");
-  std::string text, topic;
+  std::vector<std::string> texts;
+  std::string topic;
   for (const std::string& partition : partitions) {
     const std::size_t dash = partition.rfind('-');
     const bool same = partition.substr(0, dash) == topic;
-    text += (text.empty() ? "" : ", ") + (same ? partition.substr(dash + 1) : partition);
+    texts.push_back(same ? partition.substr(dash + 1) : partition);
     topic = partition.substr(0, dash);
   }
-  return text;
+  return joined(texts, ", ");
 }
 
 // Lists the partitions that a member actually owns, and separately those that it only believes it owns.

@@ -60,7 +60,7 @@ std::string result_text(const std::vector<Result>& variants, const TextOptions& 
   const auto add = [&](const VariantLine& line, std::size_t indent, Colour colour) {
     std::vector<std::string> names;  // in the order of the variants
     for (const Result& result : variants)
-      if (std::count(line.variants.begin(), line.variants.end(), result.variant) > 0) names.push_back(result.variant);
+      if (std::ranges::contains(line.variants, result.variant)) names.push_back(result.variant);
     const bool is_for_all = names.empty() || names.size() == variants.size();
     const std::string prefix = is_for_all ? "" : say("problem.variants", {{"variants", names}}) + " ";
     for (const std::string& row : wrap(printable_line(prefix + line.text), options.columns - indent))

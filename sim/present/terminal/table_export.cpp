@@ -6,6 +6,7 @@
 
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/expectation_rows.hpp"
 #include "sim/present/terminal/table_layout.hpp"
 
@@ -31,7 +32,7 @@ std::string escaped_for_markdown(const std::string& raw) {
     const std::string_view before{text.data(), i}, rest = std::string_view{text}.substr(i);
     const bool is_in_word = i > 0 && rest.size() > 1 && std::isalnum(static_cast<unsigned char>(text[i - 1])) != 0 &&
                             std::isalnum(static_cast<unsigned char>(text[i + 1])) != 0;
-    if (std::string_view{"\\`*[]|~$@#"}.find(text[i]) != std::string_view::npos || (text[i] == '_' && !is_in_word) ||
+    if (std::string_view{"\\`*[]|~$@#"}.contains(text[i]) || (text[i] == '_' && !is_in_word) ||
         rest.starts_with("://") || (text[i] == '.' && before.ends_with("www")))
       escaped += '\\';
     escaped += text[i] == '<' ? "&lt;" : text[i] == '>' ? "&gt;" : text[i] == '&' ? "&amp;" : rest.substr(0, 1);
@@ -52,7 +53,7 @@ std::string table_csv(const PrintedTable& table) {
 }
 
 bool is_table_csv(std::string_view text) {
-  if (!text.starts_with(kCsvColumns) || text.find('\r') != std::string_view::npos) return false;
+  if (!text.starts_with(kCsvColumns) || text.contains('\r')) return false;
   const Csv csv = parse_csv(text);
   for (const std::vector<std::string>& row : csv.rows) {
     int section = static_cast<int>(TableSection::expectations);
@@ -78,8 +79,7 @@ std::string table_markdown(const PrintedTable& table) {
     const bool begins_section = i == 0 || table.lines[i - 1].section != line.section;
     std::vector<std::string> row{begins_section ? section_title(line.section) : "", line.label};
     for (const std::string& cell : line.cells) row.push_back(cell);
-    row.emplace_back();
-    for (const std::string& note : line.notes) row.back() += (row.back().empty() ? "" : "; ") + note;
+    row.push_back(joined(line.notes, "; "));
     rows.push_back(std::move(row));
   }
   std::vector<std::size_t> widths(note_column + 1);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/expectation_rows.hpp"
 #include "sim/present/terminal/style.hpp"
 
@@ -16,7 +17,7 @@ constexpr std::size_t kSectionWidth = 12, kCellGap = 2, kMinLabelWidth = 22, kMa
 std::size_t heading_break(const std::string& heading) {
   std::size_t best = 0;
   for (std::size_t at = 1; at < heading.size(); ++at)
-    if (std::string_view{"-_., ="}.find(heading[at - 1]) != std::string_view::npos &&
+    if (std::string_view{"-_., ="}.contains(heading[at - 1]) &&
         std::max(at, heading.size() - at) < std::max(best, heading.size() - best))
       best = at;
   return best;
@@ -141,9 +142,7 @@ class TableLayout {
                                                         : !row.failed.empty() && row.failed[i];
       line += style_(is_harm ? Colour::red : Colour::plain, cell(row.cells[i], i));
     }
-    std::string note;
-    if (end_ == widths_.size())
-      for (const std::string& part : row.notes) note += (note.empty() ? "" : "; ") + part;
+    const std::string note = end_ == widths_.size() ? joined(row.notes, "; ") : "";
     const std::size_t used = left_ + (table_.aligns_left ? kCellGap + width(row.cells[0]) : width_of(first_, end_));
     const bool is_beside = !note.empty() && used + width(note) + 4 <= room_;
     print_line(line + style_(Colour::dim, !is_beside ? "" : (table_.aligns_left ? " (" : "  (") + note + ")"));
@@ -193,7 +192,7 @@ std::string layout_text(const PrintedTable& table, const TextOptions& options) {
   for (const TableShape shape : kShapes) {
     TableLayout layout{table, shape, options};
     std::string text = layout.print();
-    const std::ptrdiff_t cost = std::count(text.begin(), text.end(), '\n') + (layout.is_whole() ? 0 : kCostOfBlocks);
+    const std::ptrdiff_t cost = std::ranges::count(text, '\n') + (layout.is_whole() ? 0 : kCostOfBlocks);
     if (!best.empty() && cost >= best_cost) continue;
     best = std::move(text);
     best_cost = cost;

@@ -9,6 +9,7 @@
 #include "core/base/lookup.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/table_cells.hpp"
 #include "sim/record/result/table/summary_rows.hpp"
 
@@ -69,8 +70,7 @@ bool merge_close_times(std::vector<EqualClients>& entries) {
     }
     if (Duration{highest.number} >= 1s || highest.number - lowest > highest.number / 10) return false;
   }
-  for (const EqualClients& entry : entries)
-    merged.names.insert(merged.names.end(), entry.names.begin(), entry.names.end());
+  for (const EqualClients& entry : entries) merged.names.append_range(entry.names);
   entries = {merged};
   return true;
 }
@@ -282,7 +282,7 @@ class TableLines {
   void add_acknowledged(TableLine& line, const std::vector<std::string>* names) const {
     TableCell total{Value::integer(0)};
     for (const ClientCells& client : acknowledged_->clients)
-      if (names == nullptr || std::find(names->begin(), names->end(), client.client) != names->end())
+      if (names == nullptr || std::ranges::contains(*names, client.client))
         total.value.number += client.cells.front().value.number;
     for (const TableCell& cell : acknowledged_->clients.front().cells) total.is_estimate |= cell.is_estimate;
     const std::string text =
@@ -343,8 +343,7 @@ class TableLines {
   std::string client_names(const CollectedRow& row, const EqualClients& entry) const {
     const bool is_clear = entry.counts <= 1 || row.type->kind == RowKind::time || is_zero(entry);
     if (entry.names.size() == clients_on_side(row)) return is_clear ? "" : say("summary.client.each");
-    std::string names;
-    for (const std::string& client : entry.names) names += (names.empty() ? "" : ", ") + client;
+    const std::string names = joined(entry.names, ", ");
     return is_clear ? names : say("summary.client.each-of", {{"names", names}});
   }
 
@@ -401,7 +400,7 @@ class TableLines {
     std::vector<std::vector<std::string>> names;  // by note
     for (const ClientCells& client : row.clients) {
       const Message note = limited_note(row, client);
-      const auto place = static_cast<std::size_t>(std::find(notes.begin(), notes.end(), note) - notes.begin());
+      const auto place = static_cast<std::size_t>(std::ranges::find(notes, note) - notes.begin());
       if (place == notes.size()) notes.push_back(note);
       names.resize(notes.size());
       names[place].push_back(client.client);

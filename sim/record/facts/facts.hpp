@@ -334,7 +334,7 @@ struct FailureFact {
     if (!rejection) rejection = other.rejection;
     if (!impairment) impairment = other.impairment;
     for (const TopicPartition tp : other.partitions) {
-      const auto position = std::lower_bound(partitions.begin(), partitions.end(), tp);
+      const auto position = std::ranges::lower_bound(partitions, tp);
       if (position == partitions.end() || *position != tp) partitions.insert(position, tp);
     }
   }

@@ -16,7 +16,7 @@ struct OutdatedMetadata {
 
 /// The element that covers `at`, or null. `times` is ascending.
 inline const OutdatedMetadata* outdated_at(const std::vector<OutdatedMetadata>& times, Instant at) {
-  const auto found = std::partition_point(times.begin(), times.end(), [at](const auto& time) { return time.to <= at; });
+  const auto found = std::ranges::partition_point(times, [at](const auto& time) { return time.to <= at; });
   return found != times.end() && found->from <= at ? &*found : nullptr;
 }
 

@@ -1,5 +1,6 @@
 #include "sim/record/facts/waits.hpp"
 
+#include <algorithm>
 #include <iterator>
 
 namespace kafkasim::sim {
@@ -100,8 +101,7 @@ std::string_view name(WaitKind kind) {
 }
 
 const ProgressPoint* ReadProgress::last_until(Instant at) const {
-  const auto next =
-      std::partition_point(points.begin(), points.end(), [at](const ProgressPoint& point) { return point.at <= at; });
+  const auto next = std::ranges::partition_point(points, [at](const ProgressPoint& point) { return point.at <= at; });
   return next == points.begin() ? nullptr : &*std::prev(next);
 }
 

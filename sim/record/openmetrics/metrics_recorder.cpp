@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "core/replication/partition.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
@@ -39,7 +41,7 @@ std::string metric_label(std::string_view key, std::string_view value) {
 
 std::string instance_name(const Host& host) {
   std::string text = host.name;
-  std::replace(text.begin(), text.end(), ' ', '-');
+  std::ranges::replace(text, ' ', '-');
   return text;
 }
 
@@ -55,8 +57,8 @@ std::string sample_labels(const Catalogue& names, const ScrapedSample& sample) {
     text += metric_label("topic", names.topics[sample.partition.topic.value()]) +
             metric_label("partition", std::to_string(sample.partition.partition));
   if (sample.directory >= 0)
-    text += metric_label("persistentvolumeclaim",
-                         "data-" + std::to_string(sample.directory) + "-" + instance_name(*sample.host));
+    text +=
+        metric_label("persistentvolumeclaim", fmt::format("data-{}-{}", sample.directory, instance_name(*sample.host)));
   return text;
 }
 
@@ -251,8 +253,7 @@ void MetricsRecorder::count_isr_change(const World& world, const PartitionChange
       id.known() && id == change.after.leader ? view.replica(change.partition, id) : nullptr;
   if (leader == nullptr || !leader->pending() || change.before.isr == change.after.isr) return;
   const core::PendingIsr& pending = *leader->pending();
-  if (!std::is_permutation(pending.isr.begin(), pending.isr.end(), change.after.isr.begin(), change.after.isr.end()))
-    return;
+  if (!std::ranges::is_permutation(pending.isr, change.after.isr)) return;
   Process& process = process_of(world, view.broker_host(id)->index);
   ++(pending.kind == core::PendingIsr::Kind::shrink ? process.isr_shrinks : process.isr_expands);
 }
@@ -284,8 +285,7 @@ void MetricsRecorder::add_process(const World& world, const Host& host) {
   if (has_controller_metrics(host)) {
     const std::int64_t replayed = host.controller() != nullptr ? host.controller()->image().end : 0;
     add(Family::unclean_elections, instance,
-        std::count_if(process.unclean_elections.begin(), process.unclean_elections.end(),
-                      [replayed](std::int64_t end) { return end <= replayed; }));
+        std::ranges::count_if(process.unclean_elections, [replayed](std::int64_t end) { return end <= replayed; }));
   }
   add_requests(instance, process);
   const core::Broker* broker = host.broker();
@@ -329,8 +329,8 @@ void MetricsRecorder::add_requests(const std::string& instance, Process& process
 void MetricsRecorder::add_alerts(const World& world) {
   for (std::size_t i = 0; i < world.alerts->rules.size(); ++i) {
     const std::vector<AlertPeriod>& periods = world.alerts->rules[i].periods;
-    const auto period = std::partition_point(periods.begin(), periods.end(),
-                                             [this](const AlertPeriod& earlier) { return earlier.end <= next_; });
+    const auto period =
+        std::ranges::partition_point(periods, [this](const AlertPeriod& earlier) { return earlier.end <= next_; });
     if (period == periods.end() || period->pending > next_) continue;
     add(Family::alerts,
         metric_label("alertname", world.scenario().monitoring->alerts[i].name).substr(1) +

@@ -1,9 +1,12 @@
 // Writes series/faults.csv.
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/recorder/fault_series.hpp"
 #include "sim/record/recorder/labels.hpp"
@@ -22,8 +25,9 @@ std::string fault_time(Instant at) { return at == kNever ? "" : seconds_text(at 
 // Returns the fields before `steps_s`.
 std::string fault_row(const View& view, std::size_t index, const FaultSeries::Application& application) {
   const Entry& entry = view.scenario().timeline[index];
-  std::string names;
-  for (const HostIndex host : application.hosts) names += (names.empty() ? "" : " + ") + view.host(host).name;
+  std::vector<std::string> hosts;
+  for (const HostIndex host : application.hosts) hosts.push_back(view.host(host).name);
+  const std::string names = joined(hosts, " + ");
   EntryLabel label = plot_label(view, entry, application.hosts);
   const std::string& got = view.timeline().entries[index].got;
   if (entry.verb().admin_request && entry.when.kind != When::Kind::every && !got.empty() && got != "ok")
@@ -57,8 +61,8 @@ std::string rate_step_rows(const View& view, const ProducerSpec& producer) {
     const bool is_ramp = step.from_milli != step.to_milli;
     const std::string change = (is_ramp ? "ramp to " : "rate ") + rate_text(Rate{step.to_milli});
     if (at < end && (is_ramp || step.to_milli != before))
-      rows += ",rate," + csv_field(producer.name) + "," + fault_time(at) + ",,0," + csv_field(who + ": " + change) +
-              "," + csv_field(change) + ",\n";
+      rows += fmt::format(",rate,{},{},,0,{},{},\n", csv_field(producer.name), fault_time(at),
+                          csv_field(who + ": " + change), csv_field(change));
     before = step.to_milli;
     at += step.length;
   }
@@ -84,8 +88,8 @@ std::string failure_rows(const View& view, const Facts& facts) {
                          : failure.kind == exited ? " has stopped with an error"
                          : has_full_disk          ? " has halted with a full disk"
                                                   : " has halted";
-    rows += std::string{","} + verb + "," + csv_field(name) + "," + fault_time(failure.begin.at) + "," +
-            fault_time(failure.end.at) + ",1," + csv_field(name + effect) + ",,\n";
+    rows += fmt::format("{}{},{},{},{},1,{},,\n", ",", verb, csv_field(name), fault_time(failure.begin.at),
+                        fault_time(failure.end.at), csv_field(name + effect));
   }
   return rows;
 }
@@ -97,12 +101,12 @@ std::string FaultSeries::csv(const View& view, const Facts& facts) const {
   const std::vector<Entry>& entries = view.scenario().timeline;
   for (std::size_t i = 0; i < entries.size(); ++i) {
     if (entries[i].is<verbs::Wait, verbs::Expect>()) continue;
-    std::string steps;
+    std::vector<std::string> steps;
     if (verbs::is_rolling_restart(entries[i]) && entries[i].when.kind != When::Kind::every)
       for (const Application& step : repeated_.at(i).applications)
-        steps += (steps.empty() ? "" : " + ") + fault_time(step.start) + ".." + fault_time(step.end);
+        steps.push_back(fault_time(step.start) + ".." + fault_time(step.end));
     for (const Application& application : applications(view, i))
-      text += fault_row(view, i, application) + "," + steps + "\n";
+      text += fault_row(view, i, application) + "," + joined(steps, " + ") + "\n";
   }
   for (const ProducerSpec& producer : view.scenario().producers) text += rate_step_rows(view, producer);
   return text + failure_rows(view, facts);

@@ -13,9 +13,8 @@ namespace kafkasim::sim {
 namespace {
 
 bool affects_any(const EntryState& state, const std::vector<HostIndex>& hosts) {
-  return std::any_of(state.in_force.begin(), state.in_force.end(), [&](const FaultOn& fault) {
-    return std::find(hosts.begin(), hosts.end(), fault.host) != hosts.end();
-  });
+  return std::ranges::any_of(state.in_force,
+                             [&](const FaultOn& fault) { return std::ranges::contains(hosts, fault.host); });
 }
 
 // Adds the process that a rolling restart has just stopped, or ends the step of the process that is running again.

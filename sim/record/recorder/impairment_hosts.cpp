@@ -20,8 +20,8 @@ namespace kafkasim::sim {
 namespace {
 
 bool is_in_force(const EntryState& state, HostIndex host) {
-  return state.active && std::any_of(state.in_force.begin(), state.in_force.end(),
-                                     [host](const FaultOn& fault) { return fault.host == host; });
+  return state.active &&
+         std::ranges::any_of(state.in_force, [host](const FaultOn& fault) { return fault.host == host; });
 }
 
 // The log directory that a disk fault applies to: -1 for all of them, none if the broker lacks the named partition.
@@ -36,9 +36,9 @@ std::optional<std::int32_t> faulty_dir(const World& world, const Host& host, con
 // The offline log directory that has halted a broker. In ZooKeeper mode it is the one that failed last.
 ImpairmentId fatal_log_dir(const World& world, const std::vector<ImpairmentId>& log_dirs) {
   if (world.scenario().cluster.zookeeper == 0) return log_dirs.front();
-  const bool all_offline = std::find(log_dirs.begin(), log_dirs.end(), std::nullopt) == log_dirs.end();
+  const bool all_offline = std::ranges::all_of(log_dirs, [](const auto& impairment) { return impairment.has_value(); });
   if (!all_offline && world.scenario().rules.broker_survives_log_dir_failure) return std::nullopt;
-  return *std::max_element(log_dirs.begin(), log_dirs.end());
+  return *std::ranges::max_element(log_dirs);
 }
 
 void find_largest_topic(const Host& host, Impairment& full) {
@@ -181,7 +181,7 @@ void ImpairmentTracker::update_host_faults(const World& world, std::size_t entry
     if (!is_in_force(state, at(id).host)) close(id);
   std::erase_if(ids, [&](std::size_t id) { return at(id).end.known(); });
   for (const FaultOn& fault : state.in_force) {
-    if (std::any_of(ids.begin(), ids.end(), [&](std::size_t id) { return at(id).host == fault.host; })) continue;
+    if (std::ranges::any_of(ids, [&](std::size_t id) { return at(id).host == fault.host; })) continue;
     Impairment impairment{.kind = ImpairmentKind::wrong_clock, .host = fault.host, .entry = entry};
     impairment.value = spec.is<verbs::Clock>() ? spec.get<verbs::Clock>().by : spec.get<verbs::SlowDisk>().fsync;
     if (spec.is<verbs::SlowDisk>()) {
@@ -232,7 +232,7 @@ void ImpairmentTracker::update_one_time_faults(const World& world, std::size_t e
     if (!hosts_[host].driver) continue;
     if (verb.is<verbs::Leave>() && world.consumers[*hosts_[host].driver].close_after) hosts_[host].leaving = entry;
     const auto is_pending = [host](const Sleeper& sleeper) { return sleeper.host == host && !sleeper.id; };
-    if (verb.is<verbs::Sleep>() && std::none_of(sleepers_.begin(), sleepers_.end(), is_pending))
+    if (verb.is<verbs::Sleep>() && std::ranges::none_of(sleepers_, is_pending))
       sleepers_.push_back({.host = host, .entry = entry, .span = world.scenario().timeline[entry].lasts->low});
   }
 }

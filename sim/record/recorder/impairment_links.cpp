@@ -15,14 +15,12 @@ std::pair<HostIndex, Directions> take_directions(Directions& directions, const s
   std::pair<HostIndex, Directions> largest{directions.front().first, {}};
   for (const HostIndex host : hosts) {
     Directions of_host;
-    std::copy_if(directions.begin(), directions.end(), std::back_inserter(of_host),
-                 [host](const auto& link) { return link.first == host || link.second == host; });
+    std::ranges::copy_if(directions, std::back_inserter(of_host),
+                         [host](const auto& link) { return link.first == host || link.second == host; });
     if (of_host.size() > largest.second.size()) largest = {host, std::move(of_host)};
   }
   if (largest.second.empty()) largest.second = directions;
-  std::erase_if(directions, [&](const auto& link) {
-    return std::binary_search(largest.second.begin(), largest.second.end(), link);
-  });
+  std::erase_if(directions, [&](const auto& link) { return std::ranges::binary_search(largest.second, link); });
   return largest;
 }
 
@@ -34,16 +32,16 @@ void ImpairmentTracker::update_links(const World& world, std::size_t entry) {
   if (!state.active && by_entry_[entry].empty()) return;
   Impairment fault{.kind = ImpairmentKind::partitioned, .links = state.cuts, .entry = entry};
   if (spec.verb().blocks_links) {
-    std::sort(fault.links.begin(), fault.links.end());
-    fault.links.erase(std::unique(fault.links.begin(), fault.links.end()), fault.links.end());
+    std::ranges::sort(fault.links);
+    fault.links.erase(std::ranges::unique(fault.links).begin(), fault.links.end());
     cover_links(world, fault);
   }
   const auto* degrade = spec.get_if<verbs::Degrade>();
   if (degrade == nullptr) return;
   Duration delay{};
   for (const auto& [link, degradations] : world.network.degradations()) {
-    const auto found = std::find_if(degradations.begin(), degradations.end(),
-                                    [entry](const Degradation& degradation) { return degradation.fault == entry; });
+    const auto found = std::ranges::find_if(
+        degradations, [entry](const Degradation& degradation) { return degradation.fault == entry; });
     if (found == degradations.end()) continue;
     fault.links.push_back(link);
     delay = Duration{found->quality.latency.quantile(1, 2) + found->quality.jitter.quantile(1, 2)};
@@ -65,8 +63,8 @@ void ImpairmentTracker::cover_links(const World& world, const Impairment& fault)
   for (const std::size_t id : ids) {
     const Directions& links = at(id).links;
     if (at(id).kind != fault.kind) continue;
-    if (std::includes(fault.links.begin(), fault.links.end(), links.begin(), links.end()))
-      std::erase_if(uncovered, [&](const Link& link) { return std::binary_search(links.begin(), links.end(), link); });
+    if (std::ranges::includes(fault.links, links))
+      std::erase_if(uncovered, [&](const Link& link) { return std::ranges::binary_search(links, link); });
     else
       close(id);
   }
@@ -96,7 +94,7 @@ void ImpairmentTracker::update_message_faults(const World& world, std::size_t en
       impairment.host = link_->first;
       index_[{kind, impairment.host, impairment.host}].push_back(ids.front());
     }
-    const auto position = std::lower_bound(impairment.links.begin(), impairment.links.end(), *link_);
+    const auto position = std::ranges::lower_bound(impairment.links, *link_);
     if (position == impairment.links.end() || *position != *link_) {
       impairment.links.insert(position, *link_);
       index_[{kind, link_->first, link_->second}].push_back(ids.front());

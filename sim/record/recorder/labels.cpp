@@ -103,7 +103,7 @@ EntryLabel admin_label(const Entry& entry, std::string subject) {
     subject = joined(names);
   }
   std::string action = verb_name(entry);
-  std::replace(action.begin(), action.end(), '_', ' ');
+  std::ranges::replace(action, '_', ' ');
   if (const auto* elect = entry.get_if<verbs::Elect>())
     action = elect->unclean ? "unclean election" : "preferred election";
   if (const auto* add = entry.get_if<verbs::AddPartitions>())
@@ -221,9 +221,9 @@ EntryLabel plot_label(const View& view, const Entry& entry, const std::vector<Ho
   const std::string client = common_client_name(view, hosts), of_client = client.empty() ? "" : " of " + client;
   // A whole group gets no number, because its hosts include the members that join later.
   const bool is_whole =
-      !client.empty() &&
-      std::ssize(hosts) == std::count_if(view.hosts().begin(), view.hosts().end(),
-                                         [&](const Host& host) { return host.name.starts_with(client + "/"); });
+      !client.empty() && std::ssize(hosts) == std::ranges::count_if(view.hosts(), [&](const Host& host) {
+                           return host.name.starts_with(client + "/");
+                         });
   const bool is_counted = is_whole || hosts.size() > 3;
   const std::string number = is_whole ? "all" : std::to_string(hosts.size());
   const std::string count = number + " " + common_host_kind(view, hosts) + "s" + of_client;

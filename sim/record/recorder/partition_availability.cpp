@@ -19,7 +19,7 @@ int level_with(const View& view, TopicPartition tp, Available available) {
   if (registration == nullptr || leader == nullptr || !leader->is_leader() || !available(registration->leader))
     return 0;
   const HostIndex leads = view.broker_host(registration->leader)->index;
-  const auto in_sync = std::count_if(registration->isr.begin(), registration->isr.end(), [&](BrokerId id) {
+  const auto in_sync = std::ranges::count_if(registration->isr, [&](BrokerId id) {
     if (!available(id)) return false;
     const HostIndex follows = view.broker_host(id)->index;
     return follows == leads || (view.topology().reachable(follows, leads) && view.topology().reachable(leads, follows));

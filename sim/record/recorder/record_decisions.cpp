@@ -109,7 +109,7 @@ bool has_discarded_metadata(const World& world, HostIndex member) {
     for (const AccessFailure& failure : security->failures)
       if (failure.client == member && failure.denial) return false;
   return view.consumer_driver(member)->member.config.client.rebootstrap && !known.topics().empty() &&
-         std::all_of(known.topics().begin(), known.topics().end(), is_discarded);
+         std::ranges::all_of(known.topics(), is_discarded);
 }
 
 }  // namespace

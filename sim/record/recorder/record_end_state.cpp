@@ -131,7 +131,7 @@ bool follower_lacks_batch(const View& view, const core::Partition& leader) {
   const core::Log& log = leader.log();
   const PartitionRegistration* partition = view.metadata().partition(leader.topic_partition());
   if (!log.config().compacts || partition == nullptr) return false;
-  return std::any_of(partition->adding.begin(), partition->adding.end(), [&](BrokerId broker) {
+  return std::ranges::any_of(partition->adding, [&](BrokerId broker) {
     const core::Log* copy = view.log(leader.topic_partition(), broker);
     return copy != nullptr && copy->log_end() < log.log_end() && copy->log_end() >= log.first_held() &&
            log.batches().first_above(copy->log_end()) == log.batches().size();

@@ -349,8 +349,8 @@ void FactState::add_failure_part(std::size_t series, FailureFact failure) {
   if (const TopicPartition tp = failure.partitions.front(); tp.partition >= 0)
     if (const PartitionRegistration* partition = view().served_partition(tp))
       leader = partition->leader.known() ? partition->leader : partition->replicas.front();
-  const auto ended = std::count_if(facts_.impairments.begin(), facts_.impairments.end(),
-                                   [&](const Impairment& fault) { return fault.end.at <= failure.since; });
+  const auto ended =
+      std::ranges::count_if(facts_.impairments, [&](const Impairment& fault) { return fault.end.at <= failure.since; });
   std::vector<FailureFact>& parts = facts_.failures[series].parts;
   const auto [part, is_new] =
       failure_parts_.try_emplace({series, leader, facts_.impairments.size(), ended}, parts.size());

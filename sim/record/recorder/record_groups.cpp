@@ -1,6 +1,7 @@
 // Records rebalances, and the reasons why members stop consuming.
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
+
 #include "core/group/assignor/assignor.hpp"
 #include "sim/record/recorder/fact_state.hpp"
 #include "sim/run/history/group_terms.hpp"
@@ -167,7 +168,8 @@ void FactState::on(HostIndex origin, const PartitionsAssigned& note) {
   process.eviction = process.removal = std::nullopt;
   process.rebootstrap = kNever;
   UnpausedFact unpaused{now_, origin, std::exchange(process.paused, {})};
-  std::erase_if(unpaused.partitions, [&note](TopicPartition tp) { return !has_element(note.partitions, tp); });
+  std::erase_if(unpaused.partitions,
+                [&note](TopicPartition tp) { return !std::ranges::contains(note.partitions, tp); });
   if (!unpaused.partitions.empty()) group.unpaused.push_back(std::move(unpaused));
   // A new coordinator loads the last stable generation. That ends a rebalance without a note.
   RebalanceFact* rebalance = open_rebalance(group);

@@ -1,7 +1,6 @@
 // Records partition changes, leaders, and the offsets that replicas lose.
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "sim/record/recorder/fact_state.hpp"
 #include "sim/run/check/divergence.hpp"
 
@@ -11,8 +10,8 @@ FactState::PartitionState* FactState::add_partition(TopicPartition tp, BrokerId 
   if (tp.topic == view().names().offsets_topic || tp.topic == view().names().transactions_topic) {
     const auto used_by_group = [tp](const GroupFacts& group) { return group.offsets_partition == tp; };
     const auto used_by_producer = [tp](const auto& entry) { return entry.second == tp; };
-    if (std::none_of(facts_.groups.begin(), facts_.groups.end(), used_by_group) &&
-        std::none_of(facts_.transaction_partitions.begin(), facts_.transaction_partitions.end(), used_by_producer))
+    if (std::ranges::none_of(facts_.groups, used_by_group) &&
+        std::ranges::none_of(facts_.transaction_partitions, used_by_producer))
       return nullptr;
   }
   PartitionState& state = partitions_[tp];
@@ -61,7 +60,7 @@ void FactState::on(HostIndex /*origin*/, const PartitionChanged& note) {
       fact.min_isr = leader->effective_min_isr();
   for (const BrokerId member : note.after.isr) {
     const core::Log* log = view().log(note.partition, member);
-    if (log == nullptr || member == note.after.leader || has_element(note.before.isr, member)) continue;
+    if (log == nullptr || member == note.after.leader || std::ranges::contains(note.before.isr, member)) continue;
     fact.joined = member;
     fact.joined_log_end = log->log_end();
   }
@@ -72,7 +71,7 @@ void FactState::on(HostIndex /*origin*/, const PartitionChanged& note) {
   if (decision_of(controller_decision_) == Decision::isr_altered) {
     const std::vector<BrokerId>& isr = note.after.isr;
     for (const std::size_t id : std::exchange(state->lagged[host_of(note.before.leader)], {}))
-      if (isr.size() < note.before.isr.size() && !has_element(isr, facts_.decisions[id].decided.broker))
+      if (isr.size() < note.before.isr.size() && !std::ranges::contains(isr, facts_.decisions[id].decided.broker))
         fact.decisions.push_back(id);
   }
   if (fact.decisions.empty() && controller_decision_) fact.decisions.push_back(*controller_decision_);

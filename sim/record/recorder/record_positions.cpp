@@ -178,8 +178,8 @@ void FactState::recount_skipped(std::size_t group) {
   for (auto fact = positions.rbegin(); fact != positions.rend(); ++fact) {
     if (!history.jumps.contains(fact->partition)) continue;
     const std::vector<PositionJump>& jumps = history.jumps.at(fact->partition);
-    auto jump = std::partition_point(jumps.begin(), jumps.end(),
-                                     [&](const PositionJump& earlier) { return earlier.at < fact->stamp.at; });
+    auto jump =
+        std::ranges::partition_point(jumps, [&](const PositionJump& earlier) { return earlier.at < fact->stamp.at; });
     while (jump != jumps.end() && jump->at == fact->stamp.at && jump->to != fact->to.value()) ++jump;
     if (jump != jumps.end() && jump->at == fact->stamp.at) take(*fact, jump->from);
   }

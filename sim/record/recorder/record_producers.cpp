@@ -26,7 +26,7 @@ ImpairmentId first_obstacle(const Facts& facts, const UnreadBatch& batch, Instan
     if (fault.host == batch.broker && is_process_outage(fault.kind) && fault.kind != ImpairmentKind::shut_down)
       return id;
     if (fault.kind == ImpairmentKind::partitioned &&
-        std::binary_search(fault.links.begin(), fault.links.end(), std::pair{batch.producer, batch.broker}))
+        std::ranges::binary_search(fault.links, std::pair{batch.producer, batch.broker}))
       return id;
   }
   return std::nullopt;
@@ -39,7 +39,7 @@ bool authentication_failed(const SecurityState* security, const UnreadBatch& bat
     return !failure.denial && failure.client == batch.producer && failure.server == batch.broker &&
            failure.last >= batch.sent && failure.first < until;
   };
-  return security != nullptr && std::any_of(security->failures.begin(), security->failures.end(), ended_connection);
+  return security != nullptr && std::ranges::any_of(security->failures, ended_connection);
 }
 
 // The fault that lost the batch. A fault is no cause if something else had stopped the batch before it.

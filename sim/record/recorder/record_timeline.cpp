@@ -32,7 +32,7 @@ ProcessFact::Phase phase_of(const Host& host) {
 void FactState::record_entries() {
   const auto add = [this](const ActionFact& action) {
     const auto earlier = [](const ActionFact& a, const ActionFact& b) { return a.stamp < b.stamp; };
-    facts_.actions.insert(std::upper_bound(facts_.actions.begin(), facts_.actions.end(), action, earlier), action);
+    facts_.actions.insert(std::ranges::upper_bound(facts_.actions, action, earlier), action);
   };
   for (std::size_t i = 0; i < entries_.size(); ++i) {
     const EntryState& state = world().timeline.entries[i];

@@ -63,7 +63,7 @@ void FactState::add_fencing(HostIndex producer, const AbortFact& cause, std::siz
 
 void FactState::add_abort(HostIndex producer, const AbortFact& abort) {
   std::vector<AbortFact>& aborts = hosts_[producer].producer->aborts;
-  const auto known = std::find_if(aborts.begin(), aborts.end(), [&abort](const AbortFact& fact) {
+  const auto known = std::ranges::find_if(aborts, [&abort](const AbortFact& fact) {
     return fact.by == abort.by && fact.successor == abort.successor && fact.partition == abort.partition;
   });
   if (known == aborts.end()) return aborts.push_back(abort);

@@ -54,7 +54,7 @@ EditableSetting delivery_setting(const PipelineSpec& pipeline) {
 
 // The number of members is editable only if they subscribe and are all configured alike.
 bool has_uniform_members(const GroupSpec& group) {
-  return group.assign.empty() && std::all_of(group.members.begin(), group.members.end(), [&](MemberSpec member) {
+  return group.assign.empty() && std::ranges::all_of(group.members, [&](MemberSpec member) {
            member.number = group.prototype.number;
            return member == group.prototype;
          });

@@ -170,9 +170,9 @@ class FrameCapture {
     const core::Log* log = view_.log(tp, id);
     ReplicaFrame replica{tp, host.index};
     if (id != registration.leader)
-      replica.role = running != nullptr && running->is_leader()                         ? stale_leader
-                     : std::count(registration.isr.begin(), registration.isr.end(), id) ? in_sync
-                                                                                        : out_of_sync;
+      replica.role = running != nullptr && running->is_leader() ? stale_leader
+                     : std::ranges::count(registration.isr, id) ? in_sync
+                                                                : out_of_sync;
     replica.offline =
         running == nullptr && log != nullptr && host.broker() != nullptr && host.broker()->accepts_clients();
     if (log != nullptr) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "core/base/id_map.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/record/facts/facts.hpp"
@@ -118,8 +117,8 @@ void GroupTracker::on(const World& world, HostIndex member, const PartitionsAssi
   if (group == nullptr || group->owners.size() >= kMaxGroupChanges) return;
   std::vector<TopicPartition> owned = note.partitions;
   if (!note.kept.empty()) {
-    owned.insert(owned.end(), note.kept.begin(), note.kept.end());
-    std::sort(owned.begin(), owned.end());
+    owned.append_range(note.kept);
+    std::ranges::sort(owned);
   }
   group->owners.push_back({world.now(), member, std::move(owned)});
 }
@@ -139,7 +138,7 @@ void GroupTracker::on(const World& world, HostIndex member, const PartitionsRevo
   std::vector<TopicPartition> remaining;
   for (const Assignment& assignment : group->owners)
     if (assignment.member == member) remaining = assignment.partitions;
-  std::erase_if(remaining, [&note](TopicPartition tp) { return has_element(note.partitions, tp); });
+  std::erase_if(remaining, [&note](TopicPartition tp) { return std::ranges::contains(note.partitions, tp); });
   group->owners.push_back({world.now(), member, std::move(remaining)});
 }
 
@@ -150,7 +149,7 @@ void GroupTracker::on(const World& world, HostIndex member, const PositionSet& n
   std::vector<TopicPartition> owned;
   for (const Assignment& assignment : group->owners)
     if (assignment.member == member) owned = assignment.partitions;
-  if (has_element(owned, note.partition)) return;
+  if (std::ranges::contains(owned, note.partition)) return;
   owned.push_back(note.partition);
   group->owners.push_back({world.now(), member, std::move(owned)});
 }

@@ -98,7 +98,7 @@ void HeartbeatTracker::write(JsonWriter& json, const World& world, Instant end) 
       json.key(host.name).raw(seconds(hosts_[host.index].session_timeout));
   json.end_object();
 
-  if (std::any_of(hosts_.begin(), hosts_.end(), [](const HostRecord& record) { return record.consumer_protocol; })) {
+  if (std::ranges::any_of(hosts_, [](const HostRecord& record) { return record.consumer_protocol; })) {
     json.key("consumer_protocol").begin_array();
     for (const Host& host : world.hosts)
       if (hosts_[host.index].consumer_protocol) json.string(host.name);

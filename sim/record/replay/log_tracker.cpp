@@ -35,15 +35,15 @@ void LogTracker::Partition::set_replicas(const World& world, const std::vector<B
                                          Duration min_plateau) {
   has_followers = brokers.size() > 1;
   for (Replica& existing : replicas) {
-    const bool stays = std::find(brokers.begin(), brokers.end(), world.hosts[existing.host].node) != brokers.end();
+    const bool stays = std::ranges::contains(brokers, world.hosts[existing.host].node);
     if (!stays && !existing.moved) existing.end.add(world.now(), 0);
     existing.moved = !stays;
   }
   for (const BrokerId broker : brokers) {
     const Host* host = View{world}.broker_host(broker);
     if (host == nullptr || replica(host->index) != nullptr) continue;
-    const auto next = std::find_if(replicas.begin(), replicas.end(),
-                                   [&](const Replica& existing) { return world.hosts[existing.host].node > broker; });
+    const auto next = std::ranges::find_if(
+        replicas, [&](const Replica& existing) { return world.hosts[existing.host].node > broker; });
     replicas.insert(next, Replica{.host = host->index, .end = Curve{min_plateau}, .acknowledged = Curve{min_plateau}});
   }
 }
@@ -220,8 +220,7 @@ void LogTracker::write(JsonWriter& json, const World& world, const Resolution& r
     write_curve(json.key(broker), replica.acknowledged, tolerance, resolution.end);
   });
   write_curve(json.key("visible"), partition.high_watermark, tolerance, resolution.end);
-  if (std::any_of(partition.replicas.begin(), partition.replicas.end(),
-                  [](const Replica& replica) { return !replica.compacted.empty(); }))
+  if (std::ranges::any_of(partition.replicas, [](const Replica& replica) { return !replica.compacted.empty(); }))
     by_broker("compacted", [&](const Replica& replica, const std::string& broker) {
       if (replica.compacted.empty()) return;
       json.key(broker).list(replica.compacted, [&](const CompactionProgress& progress) {

@@ -126,9 +126,9 @@ class MachineHistory : public MachineSteps {
     if (impairment.host == host) return true;
     if (impairment.links.empty()) return false;
     const std::vector<HostIndex>& named = view_.timeline().entries[*impairment.entry].hosts;
-    return std::find(named.begin(), named.end(), host) != named.end() &&
-           std::any_of(impairment.links.begin(), impairment.links.end(),
-                       [host](const auto& link) { return link.first == host || link.second == host; });
+    return std::ranges::contains(named, host) && std::ranges::any_of(impairment.links, [host](const auto& link) {
+             return link.first == host || link.second == host;
+           });
   }
 
   // A client talks only to the brokers.

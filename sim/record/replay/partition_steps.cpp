@@ -61,7 +61,7 @@ void write_partition_steps(JsonWriter& json, const View& view, const Facts& fact
     json.list(registration.isr, write_id);
     // The replicas are listed only if a reassignment makes them differ from the list of all replicas.
     std::vector<BrokerId> replicas = registration.replicas;
-    std::sort(replicas.begin(), replicas.end());
+    std::ranges::sort(replicas);
     if (!replicas.empty() && replicas.size() != all_replicas) json.list(replicas, write_id);
     json.end_array();
   });

@@ -136,7 +136,7 @@ void RecordPictures::noted(const World& world, HostIndex who, const Note& note) 
   const auto& closed = get<BatchClosed>(note);
   batches_.push_back({closed.payload, View{world}.host(who).generation});
   const auto is_long = [](const RecordRun& run) { return run.count > kMaxRecords; };
-  if (std::ssize(batches_) > 2 * kMaxRecords || std::any_of(closed.runs.begin(), closed.runs.end(), is_long)) give_up();
+  if (std::ssize(batches_) > 2 * kMaxRecords || std::ranges::any_of(closed.runs, is_long)) give_up();
 }
 
 void RecordPictures::poll_returned(const World& world, HostIndex who, const PollReturned& returned) {
@@ -293,7 +293,7 @@ PartitionPicture RecordPictures::partition(const View& view, TopicPartition tp) 
   picture.name = view.names().name(tp);
   picture.leader = registration.leader.value();
   for (const BrokerId id : registration.isr) picture.isr.push_back(id.value());
-  std::sort(picture.isr.begin(), picture.isr.end());
+  std::ranges::sort(picture.isr);
   if (const core::Partition* leader = view.leader_replica(tp))
     picture.high_watermark = leader->high_watermark().value();
   for (const BrokerId id : registration.replicas) {
@@ -337,7 +337,7 @@ void write_pictures(JsonWriter& json, const std::vector<RecordPicture>& pictures
   static constexpr std::string_view kMarks[] = {"", "late", "redelivered", "duplicate", "skipped"};
   std::vector<RecordBox> boxes;
   const auto index_of = [&](const RecordBox& box) {
-    const auto found = std::find(boxes.begin(), boxes.end(), box);
+    const auto found = std::ranges::find(boxes, box);
     const auto index = found - boxes.begin();
     if (found == boxes.end()) boxes.push_back(box);
     return index;

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/world/view.hpp"
@@ -37,9 +38,9 @@ std::string_view api_of(const Envelope& envelope) {
 }
 
 std::string ids(const std::vector<BrokerId>& brokers) {
-  std::string text;
-  for (const BrokerId broker : brokers) text += (text.empty() ? "" : ",") + std::to_string(broker.value());
-  return text;
+  std::vector<std::string> texts;
+  for (const BrokerId broker : brokers) texts.push_back(std::to_string(broker.value()));
+  return joined(texts, ",");
 }
 
 bool has_partitions(const World& world, HostIndex member) {
@@ -150,8 +151,7 @@ void SequenceDiagrams::mark_change(const World& world, HostIndex host, const Par
 }
 
 const SequenceDiagrams::Step* SequenceDiagrams::find(std::uint64_t number) const {
-  const auto it = std::lower_bound(steps_.begin(), steps_.end(), number,
-                                   [](const Step& step, std::uint64_t wanted) { return step.number < wanted; });
+  const auto it = std::ranges::lower_bound(steps_, number, {}, &Step::number);
   return it == steps_.end() || it->number != number ? nullptr : &*it;
 }
 
@@ -176,7 +176,7 @@ SequenceDiagrams::Diagram SequenceDiagrams::make_diagram(const std::set<std::uin
   for (const Mark& candidate : marks_) {
     if (!events.contains(candidate.event) || (candidate.tp != TopicPartition{} && candidate.tp != tp)) continue;
     if (batch.client >= 0 && candidate.batch.client >= 0 && candidate.batch != batch) continue;
-    const bool known = std::any_of(diagram.marks.begin(), diagram.marks.end(), [&](const Mark& other) {
+    const bool known = std::ranges::any_of(diagram.marks, [&](const Mark& other) {
       return other.host == candidate.host && other.label == candidate.label && other.suffix == candidate.suffix;
     });
     if (!known) diagram.marks.push_back(candidate);
@@ -290,8 +290,7 @@ void SequenceDiagrams::write(JsonWriter& json, const World& world, const Diagram
 void SequenceDiagrams::write_cause_diagram(JsonWriter& json, std::string_view key, const World& world,
                                            const KeyEvent& event) const {
   const auto is_named = [&](TopicPartition tp) {
-    return tp != TopicPartition{} &&
-           std::count(event.names.begin(), event.names.end(), world.plan->names->name(tp)) > 0;
+    return tp != TopicPartition{} && std::ranges::contains(event.names, world.plan->names->name(tp));
   };
   const auto end = cause_diagrams_.upper_bound(std::max(event.first, event.last));
   auto found = cause_diagrams_.lower_bound(event.first);

@@ -23,8 +23,7 @@ bool is_delivery_outage(const Finding& finding) {
 // Sorted by their beginnings. They may overlap.
 std::vector<Span> affected_spans(const View& view, const Result& result) {
   std::vector<Span> spans;
-  for (const auto& [partition, figures] : result.partitions)
-    spans.insert(spans.end(), figures.windows.begin(), figures.windows.end());
+  for (const auto& [partition, figures] : result.partitions) spans.append_range(figures.windows);
   for (const auto& [group, history] : view.history().groups())
     for (const Rebalance::Pause& pause : pauses_of(view, history))
       if (const Instant end = std::min(pause.end, view.now()); end - pause.begin >= 1s)

@@ -26,7 +26,7 @@ std::string id_of(Cause cause) {
 #undef KAFKASIM_CAUSE
   };
   std::string id{kNames[static_cast<std::size_t>(cause)]};
-  std::replace(id.begin(), id.end(), '_', '-');
+  std::ranges::replace(id, '_', '-');
   return id;
 }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/simulation/simulation.hpp"
@@ -56,8 +58,7 @@ void add_coverage(const Simulation& simulation, std::optional<EarlyStop> stop, R
     for (LoadPause& pause : coverage.pauses) pause.end = std::min(pause.end, coverage.stop->at);
     for (std::size_t i = 0; i < scenario.timeline.size(); ++i)
       if (const Entry& entry = scenario.timeline[i]; simulation.world().timeline.entries[i].applied_at == kNever)
-        coverage.stop->entries.push_back(std::string{entry.verb().name} + " (line " + std::to_string(entry.place.line) +
-                                         ")");
+        coverage.stop->entries.push_back(fmt::format("{} (line {})", entry.verb().name, entry.place.line));
   }
   for (ExpectationResult& expectation : std::exchange(result.expectations, {})) {
     const bool is_judged =

@@ -46,12 +46,12 @@ void Explanation::append(const Explanation& deeper) {
     if (!keeps_emphasis) step.emphasis = step.leads() && takes_detail ? Emphasis::detail : Emphasis::none;
     add(std::move(step));
   }
-  lesser_causes.insert(lesser_causes.end(), deeper.lesser_causes.begin(), deeper.lesser_causes.end());
-  evidence.insert(deeper.evidence.begin(), deeper.evidence.end());
-  impairments.insert(deeper.impairments.begin(), deeper.impairments.end());
+  lesser_causes.append_range(deeper.lesser_causes);
+  evidence.insert_range(deeper.evidence);
+  impairments.insert_range(deeper.impairments);
   if (cause == Cause::unknown) cause = deeper.cause;
   for (const FindingStep& added : deeper.causes)
-    if (std::none_of(causes.begin(), causes.end(), [&](const FindingStep& own) { return own.clause == added.clause; }))
+    if (std::ranges::none_of(causes, [&](const FindingStep& own) { return own.clause == added.clause; }))
       causes.push_back(added);
   is_sampled = is_sampled || deeper.is_sampled;
   if (!host) host = deeper.host;
@@ -67,8 +67,8 @@ bool Explanation::absorb(const Explanation& other) {
     if (!merged_causes[i].absorb(other.causes[i])) return false;
   steps = std::move(merged_steps);
   causes = std::move(merged_causes);
-  evidence.insert(other.evidence.begin(), other.evidence.end());
-  impairments.insert(other.impairments.begin(), other.impairments.end());
+  evidence.insert_range(other.evidence);
+  impairments.insert_range(other.impairments);
   return true;
 }
 

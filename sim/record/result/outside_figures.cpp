@@ -59,7 +59,7 @@ void add_topic_figures(const View& view, const Verdict& verdict, HostIndex host,
       figures.outputs.emplace_back(figures.topics.back(), output_figures(view, verdict, host, id));
     total.repeats += topic.repeats;
     total.probable_retries += topic.probable_retries;
-    total.acks.insert(topic.acks.begin(), topic.acks.end());
+    total.acks.insert_range(topic.acks);
     total.lacks_idempotence = total.lacks_idempotence || topic.lacks_idempotence;
     last_result = std::max(last_result, topic.last_new_record);
   }
@@ -95,7 +95,7 @@ void add_request_figures(const View& view, HostIndex host, OutsideApplicationFig
   figures.set("unread", unread_records(view, host));
   const Instant witnessed = application.received > 0 ? view.outside()->last_witness : kStart;
   figures.set("last_work_s", (std::max(application.last_work, witnessed) - kStart).count());
-  figures.libraries.assign(application.libraries.begin(), application.libraries.end());
+  figures.libraries.assign_range(application.libraries);
   figures.set("extra_copies", verdict.extra_copies);
   figures.set("abandoned_rejected", verdict.abandoned_rejected);
   figures.set("abandoned_unfinished", verdict.abandoned_unfinished);
@@ -113,8 +113,7 @@ void add_group_figures(const View& view, GroupId id, OutsideGroupFigures& figure
   for (const OutsidePause& pause : outside_pauses(group, view.now())) longest = std::max(longest, pause.length());
   if (!group.owners.empty() && !group.shared_fetches) figures.set("pause_s", longest.count());
   const auto is_fetched = [](const auto& entry) { return entry.second.back().first_fetch != kNever; };
-  figures.set("never_resumed",
-              !group.owners.empty() && std::none_of(group.owners.begin(), group.owners.end(), is_fetched) ? 1 : 0);
+  figures.set("never_resumed", !group.owners.empty() && std::ranges::none_of(group.owners, is_fetched) ? 1 : 0);
   std::int64_t early = 0, late = 0, overtaking = 0, fetched = 0, one_too_low = 0, backward = 0, early_starts = 0;
   std::int64_t premature = 0;
   for (const auto& [read, reading] : group.partitions) {

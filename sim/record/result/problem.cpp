@@ -82,7 +82,7 @@ bool is_slight(const Problem& problem) {
 bool is_in_summary(std::span<const Result> variants, const Problem& problem) {
   if (!is_minor_wait(problem)) return !problem.is_consequence;
   for (const Result& result : variants)
-    if (!std::all_of(result.problems.begin(), result.problems.end(), is_minor_wait)) return false;
+    if (!std::ranges::all_of(result.problems, is_minor_wait)) return false;
   return !problem.is_consequence;
 }
 
@@ -94,7 +94,7 @@ std::vector<Message> episode_sentences(const Problem& problem, const ProblemPart
   std::vector<Message> sentences = episode.sentences();
   if (sentences.empty() && problem.kind != SymptomKind::controller && 8 * episode.amount >= problem.total)
     sentences.emplace_back("problem.no-listed-cause");
-  sentences.insert(sentences.end(), episode.remarks.begin(), episode.remarks.end());
+  sentences.append_range(episode.remarks);
   return sentences;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/record/result/steps/short_history.hpp"
 
 namespace kafkasim::sim {
@@ -59,9 +60,9 @@ std::string reason_text(const Message& reason) {
 }
 
 std::string reason_sentences(const std::vector<Message>& reasons) {
-  std::string text;
-  for (const Message& sentence : clauses(reasons).parts()) text += (text.empty() ? "" : " ") + sentence.sentence();
-  return text;
+  std::vector<std::string> sentences;
+  for (const Message& sentence : clauses(reasons).parts()) sentences.push_back(sentence.sentence());
+  return joined(sentences, " ");
 }
 
 }  // namespace kafkasim::sim

@@ -24,8 +24,7 @@ ShareGroupFigures share_figures(const View& view, const GroupSpec& group, Delive
   // Records without keys have no order to keep.
   const auto has_key = [](const auto& latest) { return !latest.first.second.empty(); };
   constexpr DeliveryFigures::Key kOrder{"processed_out_of_order"};
-  if (std::none_of(history.latest_done.begin(), history.latest_done.end(), has_key))
-    delivery.values[kOrder.row].reset();
+  if (std::ranges::none_of(history.latest_done, has_key)) delivery.values[kOrder.row].reset();
   for (const auto& [tp, partition] : view.share_history(group.name)->partitions) {
     const std::int64_t acquired =
         share_partition_of(view, group.name, tp).value_or(core::SharePartitionView{}).acquired;

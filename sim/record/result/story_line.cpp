@@ -7,9 +7,9 @@ namespace kafkasim::sim {
 bool StoryClause::absorb(const StoryClause& other) {
   if (!message.absorb(other.message)) return false;
   for (const HostIndex host : other.hosts)
-    if (std::find(hosts.begin(), hosts.end(), host) == hosts.end()) hosts.push_back(host);
+    if (!std::ranges::contains(hosts, host)) hosts.push_back(host);
   for (const std::size_t fault : other.faults)
-    if (std::find(faults.begin(), faults.end(), fault) == faults.end()) faults.push_back(fault);
+    if (!std::ranges::contains(faults, fault)) faults.push_back(fault);
   return true;
 }
 

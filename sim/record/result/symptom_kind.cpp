@@ -134,7 +134,7 @@ std::int64_t pipeline_amount(const EffectFigures& figures, SymptomKind kind) {
 }
 
 bool is_measured_by_output(const Result& result, std::string_view client, SymptomKind kind) {
-  return std::any_of(result.effects.begin(), result.effects.end(), [&](const auto& pipeline) {
+  return std::ranges::any_of(result.effects, [&](const auto& pipeline) {
     // A pipeline resends failed records, or repeats their transaction.
     const bool repeatable =
         kind == SymptomKind::duplicated || kind == SymptomKind::failed || kind == SymptomKind::uncertain;

@@ -7,6 +7,7 @@
 #include "core/base/time.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_value.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/common/util/trace_file.hpp"
 
 namespace kafkasim::sim {
@@ -139,9 +140,9 @@ std::string event_text(const std::string& line) {
   text += "  " + event["kind"].string();
   if (const std::string what = event["what"].string(); !what.empty()) text += "  " + what;
   if (const std::string from = event["from"].string(); !from.empty()) text += " from " + from;
-  std::string notes;
-  for (const JsonValue& note : event["notes"].elements()) notes += (notes.empty() ? "" : ", ") + note["note"].string();
-  return notes.empty() ? text : text + "  [" + notes + "]";
+  std::vector<std::string> notes;
+  for (const JsonValue& note : event["notes"].elements()) notes.push_back(note["note"].string());
+  return notes.empty() ? text : text + "  [" + joined(notes, ", ") + "]";
 }
 
 std::vector<std::string> event_differences(const std::string& left, const std::string& right) {

@@ -13,25 +13,22 @@ using Commit = const TrackedCommit&;
 bool has_stopped(const CommitWindow& commits, const std::vector<std::int64_t>& ends, Instant now) {
   const TrackedCommit& last = commits.back();
   const bool silent = now - last.at > last.at - commits.front().at;
-  return silent && std::none_of(ends.begin(), ends.end(), [&](std::int64_t end) { return end <= last.offset.value(); });
+  return silent && std::ranges::none_of(ends, [&](std::int64_t end) { return end <= last.offset.value(); });
 }
 
 // The committed offset moved backwards and has not yet returned to its earlier value.
 bool has_rewound(const CommitWindow& commits) {
-  const auto fall =
-      std::adjacent_find(commits.begin(), commits.end(), [](Commit a, Commit b) { return b.offset < a.offset; });
+  const auto fall = std::ranges::adjacent_find(commits, [](Commit a, Commit b) { return b.offset < a.offset; });
   return fall != commits.end() &&
          std::none_of(std::next(fall), commits.end(), [&](Commit commit) { return commit.offset >= fall->offset; });
 }
 
 bool offset_never_changes(const CommitWindow& commits) {
-  return std::all_of(commits.begin(), commits.end(),
-                     [&](Commit commit) { return commit.offset == commits.front().offset; });
+  return std::ranges::all_of(commits, [&](Commit commit) { return commit.offset == commits.front().offset; });
 }
 
 bool lag_never_falls(const CommitWindow& commits) {
-  return std::adjacent_find(commits.begin(), commits.end(), [](Commit a, Commit b) { return b.lag < a.lag; }) ==
-         commits.end();
+  return std::ranges::adjacent_find(commits, [](Commit a, Commit b) { return b.lag < a.lag; }) == commits.end();
 }
 
 }  // namespace
@@ -43,8 +40,7 @@ BurrowStatus evaluate_commits(const CommitWindow& commits, const std::vector<std
   if (commits.empty() || ends.empty() || ends.back() <= commits.back().offset.value()) return BurrowStatus::ok;
   if (has_stopped(commits, ends, now)) return BurrowStatus::stopped;
   if (has_rewound(commits)) return BurrowStatus::rewound;
-  if (std::any_of(commits.begin(), commits.end(), [](Commit commit) { return commit.lag == 0; }))
-    return BurrowStatus::ok;
+  if (std::ranges::any_of(commits, [](Commit commit) { return commit.lag == 0; })) return BurrowStatus::ok;
   if (offset_never_changes(commits)) return BurrowStatus::stalled;
   return lag_never_falls(commits) ? BurrowStatus::warning : BurrowStatus::ok;
 }

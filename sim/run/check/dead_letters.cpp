@@ -24,7 +24,7 @@ TopicId dead_letter_topic(const View& view, HostIndex sender) {
 }
 
 bool is_processed_by_some_group(const History& history, TopicPartition tp, RecordId id) {
-  return std::any_of(history.groups().begin(), history.groups().end(), [&](const auto& entry) {
+  return std::ranges::any_of(history.groups(), [&](const auto& entry) {
     const auto partition = entry.second.partitions.find(tp);
     if (partition == entry.second.partitions.end()) return false;
     const ReceivedRecords& records = entry.second.records_like(partition->second, id);

@@ -56,7 +56,7 @@ std::vector<Divergence> divergences(const View& view, TopicPartition tp) {
     const core::Partition* follower = view.replica(tp, id);
     const bool stopped =
         follower != nullptr && follower->failed() && follower->leader_epoch() == leader->leader_epoch();
-    const bool in_sync = std::find(partition->isr.begin(), partition->isr.end(), id) != partition->isr.end();
+    const bool in_sync = std::ranges::contains(partition->isr, id);
     if (id == leader->self() || !(in_sync || stopped)) continue;
     if (auto divergence = compare_replicas(view, tp, leader->self(), id, Offset{0}, leader->high_watermark()))
       found.push_back(std::move(*divergence));

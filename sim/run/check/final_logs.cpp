@@ -63,7 +63,7 @@ bool has_no_readable_copy(const View& view, TopicPartition tp, const core::Log& 
   if (!log.may_be_damaged() || offset < log.first_held() || !log.is_unreadable(offset)) return false;
   const Batch* damaged = log.batch_at(offset);
   const std::vector<BrokerId>& replicas = view.metadata().partition(tp)->replicas;
-  return damaged != nullptr && std::none_of(replicas.begin(), replicas.end(), [&](BrokerId id) {
+  return damaged != nullptr && std::ranges::none_of(replicas, [&](BrokerId id) {
            const core::Log* other = view.log(tp, id);
            if (other == nullptr || offset < other->first_held() || other->is_unreadable(offset)) return false;
            const Batch* copy = other->covers(offset) ? other->batch_at(offset) : nullptr;
@@ -93,8 +93,8 @@ SmallVector<FinalCopy, 1> FinalLogs::copies(const ProducerHistory& producer, Pay
   if (payload.copy.number == 0) return found;
   const std::vector<FinalLog>& logs = of(payload.partition);
   const auto add = [&](const StoredCopy& copy) {
-    const auto log = std::partition_point(logs.begin(), logs.end(),
-                                          [&](const FinalLog& earlier) { return earlier.outline.last < copy.number; });
+    const auto log =
+        std::ranges::partition_point(logs, [&](const FinalLog& earlier) { return earlier.outline.last < copy.number; });
     if (log == logs.end() || !log->outline.covers(copy) || !includes_copy(*log, id, payload, copy)) return;
     const Offset last{copy.offset + payload.records - 1};
     if (log->log != nullptr && log->log->may_be_damaged() &&

@@ -70,13 +70,13 @@ void add_by_jumps(const std::vector<PositionJump>& jumps, std::int64_t from, std
 // Whether the application aborts a transaction by its own choice, or repeats the work of an aborted one.
 bool expects_aborts(const Scenario& scenario, const ProducerSpec& producer) {
   if (!producer.member.empty() || (producer.transaction && producer.transaction->aborted.numerator > 0)) return true;
-  return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [&](const Entry& entry) {
+  return std::ranges::any_of(scenario.timeline, [&](const Entry& entry) {
     const auto* send = entry.get_if<verbs::Send>();
     const auto names_producer = [&](const Target& target) {
       return target.kind != TargetKind::client || without_instance(target.name) == without_instance(producer.name);
     };
     return (entry.is<verbs::Abort>() || (send != nullptr && send->commits == false)) &&
-           std::any_of(entry.targets.begin(), entry.targets.end(), names_producer);
+           std::ranges::any_of(entry.targets, names_producer);
   });
 }
 
@@ -508,8 +508,7 @@ GroupLedger make_ledger(const View& view, const GroupSpec& group) {
 
 std::vector<Unworked> dropped_by_ended_processes(const View& view, const GroupSpec& group) {
   const auto& partitions = view.history().group(group.name)->partitions;
-  if (std::all_of(partitions.begin(), partitions.end(), [](const auto& entry) { return entry.second.dropped.empty(); }))
-    return {};
+  if (std::ranges::all_of(partitions, [](const auto& entry) { return entry.second.dropped.empty(); })) return {};
   SentRecords sent{view};
   LedgerMaker maker{view, group, sent};
   maker.make();

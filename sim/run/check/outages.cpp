@@ -78,10 +78,10 @@ Duration outage_within(const View& view, const std::vector<HostIndex>& producers
   std::vector<BatchStep> steps;
   for (const HostIndex producer : producers) {
     const std::vector<BatchStep> producer_steps = steps_of(view, producer, tp);
-    steps.insert(steps.end(), producer_steps.begin(), producer_steps.end());
+    steps.append_range(producer_steps);
   }
-  std::sort(steps.begin(), steps.end(),
-            [](const BatchStep& a, const BatchStep& b) { return std::tie(a.at, a.kind) < std::tie(b.at, b.kind); });
+  std::ranges::sort(
+      steps, [](const BatchStep& a, const BatchStep& b) { return std::tie(a.at, a.kind) < std::tie(b.at, b.kind); });
   GapMeter gap;
   const auto count = [&](const std::optional<GapMeter::Window>& outage) {
     if (outage && outage->end - outage->begin < GapMeter::kWindow)

@@ -162,7 +162,7 @@ bool is_replaced(const View& view, GroupId group) {
   if (history.owners.empty() || history.members > 0) return false;
   const TopicPartition tp = history.owners.begin()->first;
   const OutsideOwner& last = history.owners.begin()->second.back();
-  return std::any_of(view.outside()->groups.begin(), view.outside()->groups.end(), [&](const auto& other) {
+  return std::ranges::any_of(view.outside()->groups, [&](const auto& other) {
     const auto owners = other.second.owners.find(tp);
     return owners != other.second.owners.end() && owners->second.front().application == last.application &&
            owners->second.front().assigned > last.released;
@@ -173,10 +173,12 @@ bool is_replaced(const View& view, GroupId group) {
 // nothing.
 bool is_backward(const OutsideReading& reading, const OutsideCommit& commit) {
   return commit.offset < commit.from &&
-         std::none_of(reading.resumptions.begin(), reading.resumptions.end(), [&](const OutsideResumption& fetch) {
-           return fetch.offset <= commit.offset &&
-                  (fetch.at <= commit.at ? fetch.fetched_end > commit.offset : !fetch.is_new_owner);
-         });
+         std::ranges::none_of(
+             reading.resumptions,
+             [&](const OutsideResumption& fetch) {
+               return fetch.offset <= commit.offset &&
+                      (fetch.at <= commit.at ? fetch.fetched_end > commit.offset : !fetch.is_new_owner);
+             });
 }
 
 }  // namespace
@@ -217,8 +219,8 @@ OutsideApplicationVerdict judge_outside_application(const View& view, HostIndex 
   OutsideApplicationVerdict verdict{
       .stored = total.records.size() + removed, .extra_copies = total.copies, .aborted_reads = total.aborted_reads};
   for (const auto& [content, resend] : application.resends) {
-    const auto copies = std::count_if(resend.records.begin(), resend.records.end(),
-                                      [&total](std::int64_t record) { return total.records.contains(record); });
+    const auto copies =
+        std::ranges::count_if(resend.records, [&total](std::int64_t record) { return total.records.contains(record); });
     if (copies < 2 || application.topics.at(resend.topic).has_usual_repeats()) continue;
     verdict.resent += copies - 1;
     verdict.first_resend = std::min(verdict.first_resend, resend.at);
@@ -254,8 +256,8 @@ std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group
 }
 
 std::int64_t backward_commits(const OutsideReading& reading) {
-  return std::count_if(reading.commits.begin(), reading.commits.end(),
-                       [&](const OutsideCommit& commit) { return is_backward(reading, commit); });
+  return std::ranges::count_if(reading.commits,
+                               [&](const OutsideCommit& commit) { return is_backward(reading, commit); });
 }
 
 // The ledger keeps the first rises after a backward commit, as long as they do not pass the earlier commit.
@@ -275,10 +277,9 @@ std::int64_t premature_commits(const OutsideReading& reading) {
 bool only_restores(const View& view, GroupId group, TopicId topic) {
   // The only topic of a group is its input, even if its own application writes it.
   const auto& readings = view.outside()->groups.at(group).partitions;
-  if (std::all_of(readings.begin(), readings.end(), [&](const auto& read) { return read.first.first.topic == topic; }))
-    return false;
+  if (std::ranges::all_of(readings, [&](const auto& read) { return read.first.first.topic == topic; })) return false;
   const auto& applications = view.outside()->applications;
-  return std::any_of(applications.begin(), applications.end(), [&](const auto& entry) {
+  return std::ranges::any_of(applications, [&](const auto& entry) {
     return entry.second.groups.contains(group) && only_restores(view, entry.second, topic);
   });
 }
@@ -295,8 +296,9 @@ std::int64_t uncommitted_offsets(const View& view, GroupId group, const OutsideL
 
 bool has_uncommitted_records(const View& view, GroupId group, std::int64_t allowed) {
   const auto& readings = view.outside()->groups.at(group).partitions;
-  return std::any_of(readings.begin(), readings.end(),
-                     [&](const auto& reading) { return uncommitted_offsets(view, group, reading.first) > allowed; }) &&
+  return std::ranges::any_of(
+             readings,
+             [&](const auto& reading) { return uncommitted_offsets(view, group, reading.first) > allowed; }) &&
          !is_replaced(view, group);
 }
 
@@ -382,7 +384,7 @@ std::vector<OutsideGap> outside_gaps(const View& view, GroupId group, const Outs
   std::vector<OutsideGap> gaps;
   each_missing(*facts, reading, [&](bool was_fetched, std::int64_t begin, std::int64_t end) {
     if (was_fetched ? !has_unprocessed : !verdict.skipped) return;
-    const auto resumption = std::find_if(reading.resumptions.begin(), reading.resumptions.end(), [&](const auto& next) {
+    const auto resumption = std::ranges::find_if(reading.resumptions, [&](const auto& next) {
       return next.offset > begin && (next.fetched_end > begin) == was_fetched;
     });
     const OutsideResumption* passing = resumption == reading.resumptions.end() ? nullptr : &*resumption;

@@ -18,7 +18,7 @@ using Pauses = std::vector<Rebalance::Pause>;
 
 // Merges the pauses of a partition that touch or overlap. Several rebalances may have waited for the same consumer.
 Pauses merge_overlapping(Pauses pauses) {
-  std::sort(pauses.begin(), pauses.end(), [](const Rebalance::Pause& a, const Rebalance::Pause& b) {
+  std::ranges::sort(pauses, [](const Rebalance::Pause& a, const Rebalance::Pause& b) {
     return std::tie(a.partition, a.begin) < std::tie(b.partition, b.begin);
   });
   Pauses result;
@@ -88,7 +88,7 @@ Pauses open_pauses(const GroupHistory& group, const Rebalance& rebalance, Instan
 }
 
 void add_listener_pauses(const GroupHistory& group, const Rebalance& rebalance, Instant now, Pauses& pauses) {
-  pauses.insert(pauses.end(), rebalance.listener_pauses.begin(), rebalance.listener_pauses.end());
+  pauses.append_range(rebalance.listener_pauses);
   for (const auto& [tp, since] : group.in_listener_since)
     if (since < now && &rebalance == &group.rebalances[group.members.at(group.last_owner.at(tp)).listener_rebalance])
       pauses.push_back(listener_pause(group, tp, now));
@@ -108,7 +108,7 @@ std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalan
 std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group) {
   Pauses pauses;
   for (const Rebalance& rebalance : group.rebalances) {
-    pauses.insert(pauses.end(), rebalance.pauses.begin(), rebalance.pauses.end());
+    pauses.append_range(rebalance.pauses);
     add_listener_pauses(group, rebalance, view.now(), pauses);
     for (const Rebalance::Pause& open : open_pauses(group, rebalance, view.now())) add_open(view, group, open, pauses);
   }

@@ -15,8 +15,7 @@ using SentPlace = SentRange::Place;
 bool is_removed_batch(const ProducerHistory& producer, PayloadId id, const Payload& payload) {
   if (producer.removed.contains(id)) return true;
   const auto compacted = producer.compacted.find(payload.partition);
-  return compacted != producer.compacted.end() &&
-         std::all_of(payload.runs.begin(), payload.runs.end(), [&](const RecordRun& run) {
+  return compacted != producer.compacted.end() && std::ranges::all_of(payload.runs, [&](const RecordRun& run) {
            return compacted->second.anywhere.count(run.first, run.first + run.count) == run.count;
          });
 }
@@ -32,18 +31,18 @@ bool is_aborted_batch(const std::vector<FinalLog>& logs, const ProducerHistory& 
                       const Payload& payload) {
   const auto is_aborted = [&](const StoredCopy& copy) {
     const auto covers_copy = [&](const FinalLog& log) { return log.outline.covers(copy); };
-    const auto log = std::find_if(logs.begin(), logs.end(), covers_copy);
+    const auto log = std::ranges::find_if(logs, covers_copy);
     if (log == logs.end()) return false;
     const LogOutline& outline = log->outline;
     const auto replaces_copy = [&](const EpochRestart& restart) {
       return restart.epoch == copy.epoch && restart.offset <= copy.offset && restart.after >= copy.number;
     };
     return outline.aborted.contains(copy.epoch) && outline.aborted.at(copy.epoch).contains(copy.offset) &&
-           std::none_of(outline.restarts.begin(), outline.restarts.end(), replaces_copy);
+           std::ranges::none_of(outline.restarts, replaces_copy);
   };
   const auto further = producer.further_copies.find(id);
-  return is_aborted(payload.copy) || (further != producer.further_copies.end() &&
-                                      std::any_of(further->second.begin(), further->second.end(), is_aborted));
+  return is_aborted(payload.copy) ||
+         (further != producer.further_copies.end() && std::ranges::any_of(further->second, is_aborted));
 }
 
 SentPlace place_without_copy(const Host& host, const ProducerHistory& producer, PayloadId id, const Payload& payload,

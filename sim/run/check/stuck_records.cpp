@@ -12,7 +12,7 @@ namespace kafkasim::sim {
 Instant stuck_since(const View& view, const Verdict& verdict, const std::string& group) {
   const auto& partitions = verdict.groups.at(group).ledger.partitions;
   const auto has_unfinished = [](const auto& partition) { return partition.second.unfinished > 0; };
-  if (std::none_of(partitions.begin(), partitions.end(), has_unfinished) ||
+  if (std::ranges::none_of(partitions, has_unfinished) ||
       view.history().group(group)->first_delivery.slowest() == nullptr)
     return kNever;
   return GroupWaits{view, view.group(group)}.oldest(view, {});

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/condition.hpp"
@@ -23,14 +24,10 @@ struct Mistake {
 };
 
 std::string call_key(const Expression& call) {
-  std::string key = call.text + "(";
-  for (std::size_t i = 0; i < call.arguments.size(); ++i) {
-    if (i > 0) key += ", ";
-    const Argument& argument = call.arguments[i];
-    if (!argument.call.empty()) key += call_key(argument.call.front());
-    for (std::size_t w = 0; w < argument.words.size(); ++w) key += (w > 0 ? " " : "") + argument.words[w];
-  }
-  return key + ")";
+  std::vector<std::string> arguments;
+  for (const Argument& argument : call.arguments)
+    arguments.push_back((argument.call.empty() ? "" : call_key(argument.call.front())) + joined(argument.words, " "));
+  return call.text + "(" + joined(arguments, ", ") + ")";
 }
 
 // The file calls a topic, a client, a group or an entry so.
@@ -278,9 +275,8 @@ class Compiler {
   void check_anomaly(const std::string& id, std::size_t column) {
     if (std::find(std::begin(kDetectedAnomalies), std::end(kDetectedAnomalies), id) != std::end(kDetectedAnomalies))
       return;
-    std::string detected;
-    for (const std::string_view one : kDetectedAnomalies) detected += (detected.empty() ? "" : ", ") + std::string{one};
-    reject(column, "the anomaly " + id + " is not detected, so its count is always 0; use " + detected);
+    reject(column,
+           "the anomaly " + id + " is not detected, so its count is always 0; use " + joined(kDetectedAnomalies, ", "));
   }
 
   Term node(const Expression& from) {

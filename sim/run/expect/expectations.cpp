@@ -1,5 +1,6 @@
 // Evaluates a scenario's expectations: the `expect` list, and the checks and waits of the timeline.
 #include "core/base/error_code.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -22,12 +23,14 @@ Outcome evaluate_item(const ExpectLine& item, const View& view, const Verdict& v
   Outcome result{item.text, false, "", item.place};
   for (const auto& alternative : item.any) {
     bool all_hold = true;
-    std::string values;
+    std::vector<std::string> texts;
     for (const ExpectLine& line : alternative) {
       const Outcome outcome = evaluate(line);
       all_hold = all_hold && outcome.holds;
-      values += (values.empty() ? "" : ", ") + outcome.value;
+      texts.push_back(outcome.value);
     }
+    std::erase(texts, "");
+    const std::string values = joined(texts, ", ");
     if (all_hold && !result.holds) {
       result.holds = true;
       result.value = values;
@@ -50,7 +53,7 @@ void add_serve_outcomes(const View& view, std::vector<Outcome>& outcomes) {
   for (const auto& [id, group] : view.outside()->groups)
     for (Outcome& outcome : outcomes)
       if (!outcome.holds && outcome.value == "none" && (group.shared_fetches || group.shared_witness) &&
-          outcome.text.find("(" + view.names().group(id) + ")") != std::string::npos)
+          outcome.text.contains("(" + view.names().group(id) + ")"))
         outcome.value = group.shared_witness ? "unknown: a witness line fits no single group"
                                              : "unknown: give each group its own client.id";
   for (std::size_t i = 0; i < view.scenario().timeline.size(); ++i) {

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -76,7 +78,7 @@ std::string whole_of(const Term& part, const Scenario& scenario) {
   if (part.kind != Expression::Kind::name) return "";
   const Subject& subject = part.name.subject;
   for (const auto& [whole, parts] : kParts) {
-    if (parts.find(" " + std::string{part.name.name->name} + " ") == std::string_view::npos) continue;
+    if (!parts.contains(" " + std::string{part.name.name->name} + " ")) continue;
     std::string arguments = part.key.substr(part.key.find('(') + 1);
     if (!subject.word.empty()) arguments = arguments.substr(0, arguments.find_first_of(",)")) + ")";
     if (whole != "acked" || subject.group.empty()) return std::string{whole} + "(" + arguments;
@@ -177,9 +179,10 @@ class TypeChecker {
     const bool of_members = lists_members(left_);
     const std::string example = of_members ? subject.group + "/1" : subject.topic + "-0";
     const std::string kind = of_members ? "member" : "partition";
-    return error_text("it has one value for each " + kind + "; name one " + kind + ", such as " + example +
-                      (left_.name.name->name == "leader" && shape.empty() ? ", or test all with offline() == 0"
-                                                                          : ", or write a list" + shape));
+    return error_text(fmt::format("it has one value for each {}; name one {}, such as {}{}", kind, kind, example,
+                                  left_.name.name->name == "leader" && shape.empty()
+                                      ? ", or test all with offline() == 0"
+                                      : ", or write a list" + shape));
   }
 
   // The length of `owners`, or 0 if it can change.
@@ -226,7 +229,7 @@ class TypeChecker {
   // A total is compared with a rate. The user probably means the metric `throughput`.
   std::string rate_error(const Term& rate) const {
     static constexpr std::string_view kTotals[] = {"sent", "acked", "delivered", "processed"};
-    const bool total = left_.kind == Expression::Kind::name && left_.key.find(',') == std::string::npos &&
+    const bool total = left_.kind == Expression::Kind::name && !left_.key.contains(',') &&
                        std::find(std::begin(kTotals), std::end(kTotals), left_.name.name->name) != std::end(kTotals);
     const bool client = total && (!left_.name.subject.producers.empty() || !left_.name.subject.group.empty());
     if (client)
@@ -281,7 +284,7 @@ class TypeChecker {
     if (is_ordering(op_)) return error_text("compare words only with == or !=");
     if (value.kind != Value::Kind::word) return error_text("write a word, not " + to_text(value));
     const std::vector<std::string> words = allowed_words(left_, scenario_);
-    if (words.empty() || std::find(words.begin(), words.end(), value.text) != words.end()) return "";
+    if (words.empty() || std::ranges::contains(words, value.text)) return "";
     if (left_.name.name->name == "owner" && value.text.starts_with(left_.name.subject.group + "/"))
       return "";  // the member may join later
     return term_text(left_) + " is never '" + value.text + "'" + hint(value.text, words);
@@ -398,11 +401,11 @@ std::optional<ParseError> find_ambiguous_percentage(const Comparison& parsed, co
        {std::pair{&parsed.right, &test.right}, std::pair{&parsed.upper, &test.upper}}) {
     const bool fraction = term->kind == Expression::Kind::literal && term->value.kind == Value::Kind::integer &&
                           term->value.number > 0 && term->value.number <= term->value.divisor &&
-                          term->key.find('.') != std::string::npos;
+                          term->key.contains('.');
     if (fraction)
-      return ParseError{expression->column, term_text(test.left) + " is a percentage, so " + term->key + " means " +
-                                                term->key + "%; did you mean " + to_text(product(100, 1, term->value)) +
-                                                "%?"};
+      return ParseError{expression->column,
+                        fmt::format("{} is a percentage, so {} means {}%; did you mean {}%?", term_text(test.left),
+                                    term->key, term->key, to_text(product(100, 1, term->value)))};
   }
   return std::nullopt;
 }

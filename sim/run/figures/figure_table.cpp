@@ -48,8 +48,7 @@ const FigureRow* figure_of_metric(std::string_view metric, ClientRole role) {
   const FigureRow* first = nullptr;
   for (const FigureRow& row : figure_table::kRows) {
     if (row.section == TableSection::scenario || row.kind == RowKind::note || metric.empty()) continue;
-    if (row.name != metric && (" " + std::string{row.related} + " ").find(word) == std::string::npos)
-      continue;
+    if (row.name != metric && !(" " + std::string{row.related} + " ").contains(word)) continue;
     if (row.has_role(role) && role != ClientRole::none) return &row;
     if (first == nullptr) first = &row;
   }

@@ -1,5 +1,7 @@
 #include "sim/run/history/append_times.hpp"
 
+#include <algorithm>
+
 namespace kafkasim::sim {
 
 void AppendTimes::set_epoch(HostIndex leader, LeaderEpoch epoch) { epochs_[leader] = epoch; }
@@ -13,8 +15,7 @@ void AppendTimes::add(HostIndex leader, Offset first, Instant at) { times_[epoch
 
 void AppendTimes::drop_below(Offset end) {
   for (auto& [epoch, times] : times_) {
-    const auto kept =
-        std::partition_point(times.begin(), times.end(), [end](const auto& entry) { return entry.first < end; });
+    const auto kept = std::ranges::partition_point(times, [end](const auto& entry) { return entry.first < end; });
     if (kept - times.begin() >= times.end() - kept) times.erase(times.begin(), kept);
   }
 }

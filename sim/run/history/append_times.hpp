@@ -30,8 +30,7 @@ class AppendTimes {
   Instant of(const Batch& batch) const {
     const auto epoch = times_.find(batch.leader_epoch);
     if (epoch == times_.end()) return kNever;
-    const auto at = std::lower_bound(epoch->second.begin(), epoch->second.end(), batch.base_offset,
-                                     [](const auto& entry, Offset offset) { return entry.first < offset; });
+    const auto at = std::ranges::lower_bound(epoch->second, batch.base_offset, {}, &std::pair<Offset, Instant>::first);
     return at == epoch->second.end() || at->first != batch.base_offset ? kNever : at->second;
   }
 

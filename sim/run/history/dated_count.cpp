@@ -1,5 +1,7 @@
 #include "sim/run/history/dated_count.hpp"
 
+#include <algorithm>
+
 namespace kafkasim::sim {
 
 void DatedCount::add(Instant at, std::int64_t count) {
@@ -22,7 +24,7 @@ void DatedCount::append_to(Dates::sequence_type& entries) const {
 DatedCount DatedCount::merged(Dates::sequence_type entries) {
   DatedCount result;
   for (const auto& [at, count] : entries) result.total_ += count;
-  std::sort(entries.begin(), entries.end());
+  std::ranges::sort(entries);
   auto last = entries.begin();
   for (auto next = entries.begin(); next != entries.end(); ++next) {
     if (next == last) continue;

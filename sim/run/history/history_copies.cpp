@@ -11,10 +11,10 @@ namespace kafkasim::sim {
 bool LogOutline::includes(const StoredCopy& copy) const {
   if (copy.offset >= end) return false;
   if (!reused.contains(copy.offset)) return true;
-  const auto next = std::partition_point(epoch_starts.begin(), epoch_starts.end(),
-                                         [&](const EpochStart& start) { return start.offset <= copy.offset; });
+  const auto next =
+      std::ranges::partition_point(epoch_starts, [&](const EpochStart& start) { return start.offset <= copy.offset; });
   if (copy.epoch != (next == epoch_starts.begin() ? LeaderEpoch{0} : std::prev(next)->epoch)) return false;
-  return std::none_of(restarts.begin(), restarts.end(), [&](const EpochRestart& restart) {
+  return std::ranges::none_of(restarts, [&](const EpochRestart& restart) {
     return restart.epoch == copy.epoch && restart.offset <= copy.offset && restart.after >= copy.number;
   });
 }
@@ -48,7 +48,7 @@ void History::record_copy(HostIndex broker, const LogAppended& note) {
 }
 
 [[gnu::cold]] bool History::may_have_duplicates(TopicPartition tp) const {
-  return std::any_of(producers_.begin(), producers_.end(), [tp](const auto& entry) {
+  return std::ranges::any_of(producers_, [tp](const auto& entry) {
     const auto order = entry.second.append_order.find(tp);
     return order != entry.second.append_order.end() &&
            (!order->second.disturbed.empty() || !entry.second.repeated_indices.empty());

@@ -2,7 +2,6 @@
 #include <cstdint>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
 #include "sim/run/history/group_terms.hpp"
@@ -29,7 +28,7 @@ void renew(GapMeter& gap, std::int64_t change, Instant now, bool of_log = false)
   const auto pause = group.ownerless_since.find(tp);
   if (pause == group.ownerless_since.end() || !group.last_owner.contains(tp)) return;
   const auto owned = group.owned.find(group.last_owner.at(tp));
-  if (owned == group.owned.end() || !has_element(owned->second, tp)) return;
+  if (owned == group.owned.end() || !std::ranges::contains(owned->second, tp)) return;
   group.rebalances.back().pauses.push_back({tp, pause->second, now});
   group.ownerless_since.erase(pause);
 }

@@ -45,7 +45,7 @@ void History::from_the_start(TopicPartition tp, BrokerId leader, Offset log_end)
   partition.believed = leader;
   partition.log_end = partition.preloaded = partition.reused.assigned_end = partition.written = log_end.value();
   partition.preloaded_at_start = log_end.value();
-  const auto host = std::find(hosts_.begin(), hosts_.end(), "broker " + std::to_string(leader.value()));
+  const auto host = std::ranges::find(hosts_, "broker " + std::to_string(leader.value()));
   if (host != hosts_.end()) partition.leading.insert(static_cast<HostIndex>(host - hosts_.begin()));
   await_readers(tp, kStart);
 }
@@ -62,15 +62,15 @@ void History::await_readers(TopicPartition tp, Instant now) {
 
 // A partition is unserved if every broker that believes it is the leader is down or frozen.
 void History::follow_service(PartitionHistory& partition, Instant now) const {
-  const bool served = std::any_of(partition.leading.begin(), partition.leading.end(),
-                                  [this](HostIndex broker) { return !idle_.contains(broker); });
+  const bool served =
+      std::ranges::any_of(partition.leading, [this](HostIndex broker) { return !idle_.contains(broker); });
   const bool was_dead = !partition.dead.empty() && partition.dead.back().end == kNever;
   if (served == !was_dead) return;
   if (served) {
     partition.dead.back().end = now;
     return;
   }
-  const bool trusted = partition.believed.known() && std::any_of(idle_.begin(), idle_.end(), [&](HostIndex idle) {
+  const bool trusted = partition.believed.known() && std::ranges::any_of(idle_, [&](HostIndex idle) {
                          return hosts_.at(idle) == "broker " + std::to_string(partition.believed.value());
                        });
   partition.dead.push_back({now, trusted ? kNever : now, kNever});
@@ -84,8 +84,7 @@ void History::on(HostIndex, const PartitionChanged& note, Instant now) {
   const bool elected = !created && after.leader.known() && after.leader_epoch > before.leader_epoch;
   if (elected) ++(note.unclean ? partition.elections_unclean : partition.elections_clean);
   const auto lacks_any = [](const std::vector<BrokerId>& ids, const std::vector<BrokerId>& required) {
-    return std::any_of(required.begin(), required.end(),
-                       [&](BrokerId id) { return std::find(ids.begin(), ids.end(), id) == ids.end(); });
+    return std::ranges::any_of(required, [&](BrokerId id) { return !std::ranges::contains(ids, id); });
   };
   if (lacks_any(after.isr, before.isr)) ++partition.isr_shrinks;
   if (lacks_any(before.isr, after.isr) && !created) ++partition.isr_expands;

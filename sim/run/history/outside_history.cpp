@@ -17,8 +17,8 @@ std::int64_t end_of_offsets(const OffsetsByEpoch& offsets) {
 }
 
 bool OutsideGroup::has_lines() const {
-  return !shared_witness && std::any_of(partitions.begin(), partitions.end(),
-                                        [](const auto& reading) { return reading.second.witnessed > 0; });
+  return !shared_witness &&
+         std::ranges::any_of(partitions, [](const auto& reading) { return reading.second.witnessed > 0; });
 }
 
 const char* name(SeenStep step) {

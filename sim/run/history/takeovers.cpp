@@ -45,7 +45,7 @@ void record_takeover_lost(GroupHistory& group, HostIndex member, TopicPartition 
 }
 
 bool MemberHistory::uses_consumer_protocol(Instant at) const {
-  return (std::upper_bound(protocol_changes.begin(), protocol_changes.end(), at) - protocol_changes.begin()) % 2 == 1;
+  return (std::ranges::upper_bound(protocol_changes, at) - protocol_changes.begin()) % 2 == 1;
 }
 
 void History::member_started(HostIndex member, bool consumer_protocol, Instant now) {
@@ -59,7 +59,7 @@ void History::member_started(HostIndex member, bool consumer_protocol, Instant n
 
 void History::on(HostIndex, const Decided& note, Instant now) {
   if (!removes_member(note.decision)) return;
-  const auto member = std::find(hosts_.begin(), hosts_.end(), note.member);
+  const auto member = std::ranges::find(hosts_, note.member);
   if (member == hosts_.end()) return;
   const auto host = static_cast<HostIndex>(member - hosts_.begin());
   if (GroupHistory* group = group_of(host)) group->members[host].removals.push_back(now);

@@ -28,7 +28,7 @@ std::vector<NodeId> bootstrap_of(const World& world, const std::vector<int>& lis
 std::vector<NodeId> admin_bootstrap(const World& world) {
   std::vector<NodeId> nodes = bootstrap_of(world, {});
   const std::vector<Entry>& timeline = world.scenario().timeline;
-  if (std::any_of(timeline.begin(), timeline.end(), [](const Entry& entry) { return entry.is<verbs::RemoveBroker>(); }))
+  if (std::ranges::any_of(timeline, [](const Entry& entry) { return entry.is<verbs::RemoveBroker>(); }))
     for (const int id : world.scenario().cluster.added_brokers) nodes.push_back(NodeId{id});
   return nodes;
 }
@@ -70,7 +70,7 @@ Program make_consumer(World& world, Host& host) {
 // A restore consumer has the settings of its instance's consumer, and no group.
 Program make_restorer(World& world, const Host& host) {
   const auto& instances = world.state_stores->instances;
-  const StoreInstance& instance = std::find_if(instances.begin(), instances.end(), [&host](const auto& entry) {
+  const StoreInstance& instance = std::ranges::find_if(instances, [&host](const auto& entry) {
                                     return entry.second.restorer == host.index;
                                   })->second;
   const ConsumerDriver& driver = *View{world}.consumer_driver(instance.member);

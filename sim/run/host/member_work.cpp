@@ -84,7 +84,7 @@ std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostInd
       continue;
     const auto is_cut = [&](const EntryState& entry) { return separates(entry, member, leader); };
     const std::vector<EntryState>& entries = view.timeline().entries;
-    if (!consumer->awaits_position(tp) && std::none_of(entries.begin(), entries.end(), is_cut)) continue;
+    if (!consumer->awaits_position(tp) && std::ranges::none_of(entries, is_cut)) continue;
     const auto waiting = group.gap_by_partition.at(tp).open(now);
     if (!waiting || waiting->end != now) continue;
     const Instant begin =

@@ -30,7 +30,7 @@ std::int32_t add_name(World& world, std::vector<std::string> Catalogue::*list, N
 TopicId add_topic_name(World& world, const std::string& name) {
   const TopicId id{add_name(world, &Catalogue::topics, &NameIndex::topics, name)};
   std::vector<TopicId>& automatic = open_catalogue(world)->automatic_topics;
-  const auto place = std::lower_bound(automatic.begin(), automatic.end(), id);
+  const auto place = std::ranges::lower_bound(automatic, id);
   if (!world.plan->names->is_internal(id) && (place == automatic.end() || *place != id)) automatic.insert(place, id);
   return id;
 }

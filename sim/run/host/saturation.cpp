@@ -161,9 +161,8 @@ class LoadInterval {
 
   void add_period(Resource resource, HostIndex host, Duration busy) {
     std::vector<Saturation>& periods = world_.load.saturated;
-    auto found = std::find_if(periods.begin(), periods.end(), [&](const Saturation& period) {
-      return period.resource == resource && period.host == host;
-    });
+    auto found = std::ranges::find_if(
+        periods, [&](const Saturation& period) { return period.resource == resource && period.host == host; });
     if (found == periods.end()) found = periods.insert(periods.end(), {.resource = resource, .host = host});
     found->time += length_;
     found->busy += std::min(busy, length_);

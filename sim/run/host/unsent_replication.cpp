@@ -2,6 +2,8 @@
 
 #include <string>
 
+#include <fmt/format.h>
+
 #include "core/base/choices.hpp"
 #include "sim/run/kernel/random.hpp"
 #include "sim/run/world/world.hpp"
@@ -31,7 +33,7 @@ void drop_unsent_replication(World& world, const Host& host) {
   const HostSpec& spec = world.scenario().cluster.host;
   if (spec.delays_before_crash) return drop_delayed_replication(world, host);
   if (host.role != Role::broker) return;
-  Stream random = stream(world.scenario().seed, "crash " + std::to_string(host.generation) + " of " + host.name);
+  Stream random = stream(world.scenario().seed, fmt::format("crash {} of {}", host.generation, host.name));
   const Duration delay = skewed(spec.replication_delay.low, spec.replication_delay.high, random.below(100));
   world.network.envelopes().each([&](const Envelope& envelope) {
     if (envelope.kind != Envelope::Kind::response || envelope.missing >= 0) return;  // it has been on the network

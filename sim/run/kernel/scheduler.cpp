@@ -6,7 +6,7 @@ namespace kafkasim::sim {
 
 void Scheduler::schedule_from_the_start(Instant at, std::uint16_t target, std::uint16_t kind, std::uint32_t payload) {
   std::vector<Event> events = queued();
-  const auto place = std::find_if(events.begin(), events.end(), [at](const Event& event) {
+  const auto place = std::ranges::find_if(events, [at](const Event& event) {
     return event.at > at || (event.at == at && (event.cause & ~(kTimer | kLook)) != 0);
   });
   events.insert(place, {at, target, kind, payload, 0});

@@ -2,6 +2,9 @@
 #include <algorithm>
 #include <cctype>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/base/error_names.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -91,9 +94,9 @@ struct Binder {
 
   // Members can join it later.
   bool grows(const GroupSpec& group) const {
-    return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [&](const Entry& entry) {
-      return entry.is<verbs::Join>() && std::any_of(entry.targets.begin(), entry.targets.end(),
-                                                    [&](const Target& target) { return target.name == group.name; });
+    return std::ranges::any_of(scenario.timeline, [&](const Entry& entry) {
+      return entry.is<verbs::Join>() &&
+             std::ranges::any_of(entry.targets, [&](const Target& target) { return target.name == group.name; });
     });
   }
 
@@ -210,8 +213,8 @@ struct Binder {
     if (kind == "X") return set_process(words.size() == 1 ? std::vector{only} : words);
     if (kind == "pipeline") {
       subject.process = only;
-      return std::any_of(scenario.producers.begin(), scenario.producers.end(),
-                         [&](const ProducerSpec& producer) { return !only.empty() && producer.pipeline == only; });
+      return std::ranges::any_of(
+          scenario.producers, [&](const ProducerSpec& producer) { return !only.empty() && producer.pipeline == only; });
     }
     if (kind == "leader") {
       return argument.call.size() == 1 && argument.call[0].text == "leader" && argument.call[0].arguments.size() == 1 &&
@@ -310,7 +313,7 @@ bool asks_for(std::string_view wanted, std::string_view kind) {
 std::vector<std::string> known_words(const Scenario& scenario, const std::string& wanted) {
   std::vector<std::string> words;
   const auto asks = [&wanted](std::initializer_list<std::string_view> kinds) {
-    return std::any_of(kinds.begin(), kinds.end(), [&](std::string_view kind) { return asks_for(wanted, kind); });
+    return std::ranges::any_of(kinds, [&](std::string_view kind) { return asks_for(wanted, kind); });
   };
   const auto add_all = [&words](const auto& specs) {
     for (const auto& item : specs) words.push_back(item.name);
@@ -334,7 +337,7 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
   for (std::size_t i = 0; scenario.outside && i < scenario.outside->applications.size(); ++i) {
     const ApplicationSpec& application = scenario.outside->applications[i];
     if (asks({"P", "R", "application"})) words.push_back(application.name);
-    if (asks({"real_group"})) words.insert(words.end(), application.groups.begin(), application.groups.end());
+    if (asks({"real_group"})) words.append_range(application.groups);
   }
   if (asks({"alert"}) && scenario.monitoring) add_all(scenario.monitoring->alerts);
   if (asks({"queue"})) add_all(scenario.queues);
@@ -411,12 +414,11 @@ std::vector<std::string_view> split_signature(std::string_view text, char at) {
 std::vector<std::string> calls_of(const Name& row) {
   std::vector<std::string> calls;
   for (const std::string_view signature : signatures_of(row)) {
-    std::string arguments;
-    for (const std::string_view kind : split_signature(signature, ',')) {
-      if (!arguments.empty()) arguments += ", ";
-      arguments += kind.ends_with('?') ? "[" + placeholder(kind.substr(0, kind.size() - 1)) + "]" : placeholder(kind);
-    }
-    calls.push_back(std::string{row.name} + "(" + arguments + ")");
+    std::vector<std::string> arguments;
+    for (const std::string_view kind : split_signature(signature, ','))
+      arguments.push_back(kind.ends_with('?') ? "[" + placeholder(kind.substr(0, kind.size() - 1)) + "]"
+                                              : placeholder(kind));
+    calls.push_back(fmt::format("{}({})", row.name, fmt::join(arguments, ", ")));
   }
   return calls;
 }
@@ -431,7 +433,8 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
     return std::nullopt;
   }
   std::size_t furthest = 0;
-  std::string wanted, calls;
+  std::string wanted;
+  std::vector<std::string> calls;
   std::string share_group;  // the arguments name it, and the row does not apply to it
   for (const Name* row : rows) {
     for (const std::string_view signature : signatures_of(*row)) {
@@ -456,7 +459,7 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
       wanted += "(" + std::string{signature} + ")";
     }
     if (!scenario.outside && rows.size() > 1 && row->signature.starts_with("real_group")) continue;
-    for (const std::string& text : calls_of(*row)) calls += (calls.empty() ? "" : " or ") + text;
+    calls.append_range(calls_of(*row));
   }
   if (std::string unknown = unknown_for_outside_group(scenario, call); !unknown.empty()) {
     error = {call.column, std::move(unknown)};
@@ -475,7 +478,7 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
   error = {given ? call.arguments[furthest].column : call.column,
            (what.empty() ? "the arguments of '" + call.text + "' are not valid"
                          : "'" + what + "' is not a valid argument here") +
-               "; write " + calls + (what.empty() ? "" : hint(what, known_words(scenario, wanted))) +
+               "; write " + joined(calls, " or ") + (what.empty() ? "" : hint(what, known_words(scenario, wanted))) +
                (lacks_statistic ? "; STATISTIC is mean, mode, min, max or a percentile such as p95" : ""),
            given};
   return std::nullopt;

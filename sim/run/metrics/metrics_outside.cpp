@@ -3,6 +3,9 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/group/coordinator.hpp"
 #include "sim/run/check/outside.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -156,7 +159,7 @@ constexpr Name kOutsideMetrics[] = {
 };
 
 bool is_one_of(std::string_view name, std::initializer_list<std::string_view> names) {
-  return std::find(names.begin(), names.end(), name) != names.end();
+  return std::ranges::contains(names, name);
 }
 
 }  // namespace
@@ -193,12 +196,13 @@ std::string unknown_for_outside_group(const Scenario& scenario, const Expression
   if (!scenario.outside || call.arguments.empty() || call.arguments.front().words.size() != 1) return "";
   const std::string& name = call.arguments.front().words.front();
   if (!scenario.outside->has_group(name)) return "";
-  std::string known;
+  std::vector<std::string> known;
   for (const Name& row : kOutsideMetrics) {
     if (row.name == call.text) return "";
-    if (row.signature.starts_with("real_group")) known += (known.empty() ? "" : ", ") + std::string{row.name};
+    if (row.signature.starts_with("real_group")) known.emplace_back(row.name);
   }
-  return "'" + call.text + "' cannot be known from the requests of the real group '" + name + "'; it has " + known;
+  return fmt::format("'{}' cannot be known from the requests of the real group '{}'; it has {}", call.text, name,
+                     fmt::join(known, ", "));
 }
 
 }  // namespace kafkasim::sim

@@ -13,14 +13,14 @@ namespace {
 const GroupHistory& group_history(const Asked& asked) { return *asked.view.history().group(asked.subject.group); }
 
 bool is_selected(const Asked& asked, const std::vector<TopicPartition>& partitions, TopicPartition tp) {
-  return !asked.subject.by_partition || std::find(partitions.begin(), partitions.end(), tp) != partitions.end();
+  return !asked.subject.by_partition || std::ranges::contains(partitions, tp);
 }
 
 Value pause_part_within(const Asked& asked, Instant from, Instant to) {
   const std::vector<TopicPartition> wanted = partitions_of(asked);
   const auto part = static_cast<std::size_t>(*pause_part_named(asked.subject.word));
   const std::vector<Rebalance>& rebalances = group_history(asked).rebalances;
-  const auto selected = std::find_if(rebalances.begin(), rebalances.end(), [&](const Rebalance& rebalance) {
+  const auto selected = std::ranges::find_if(rebalances, [&](const Rebalance& rebalance) {
     return asked.subject.number && rebalance.led_to(*asked.subject.number);
   });
   Duration longest{};

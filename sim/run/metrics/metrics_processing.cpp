@@ -18,7 +18,7 @@ const GroupHistory& worker_group(const Asked& asked) { return *asked.view.histor
 bool is_about(const Asked& asked, TopicPartition tp) {
   if (!asked.subject.by_partition) return true;
   const std::vector<TopicPartition> wanted = partitions_of(asked);
-  return std::find(wanted.begin(), wanted.end(), tp) != wanted.end();
+  return std::ranges::contains(wanted, tp);
 }
 
 template <WorkAct wanted, std::int64_t WorkIncident::* member = &WorkIncident::records>

@@ -29,7 +29,7 @@ Value unreadable_offset(const Asked& asked) {
   for (const SchemaEvent& event : asked.view.registry()->events)
     if (event.kind >= SchemaEvent::Kind::unreadable && asked.view.consumer_driver(event.host) != nullptr &&
         asked.view.host(event.host).name.starts_with(asked.subject.group + "/") &&
-        std::find(partitions.begin(), partitions.end(), event.partition) != partitions.end())
+        std::ranges::contains(partitions, event.partition))
       return Value::integer(event.offset.value());
   return Value::none();
 }

@@ -106,8 +106,8 @@ class VisibilityChecker {
       for (const core::CompletedTransaction& transaction : log.aborted_index())
         known->second[transaction.producer_id].emplace_back(transaction.first_offset, transaction.marker);
     const Spans& spans = known->second[batch.producer_id];
-    const auto at = std::partition_point(spans.begin(), spans.end(),
-                                         [&](const auto& span) { return span.second < batch.base_offset; });
+    const auto at =
+        std::ranges::partition_point(spans, [&](const auto& span) { return span.second < batch.base_offset; });
     return at != spans.end() && at->first <= batch.base_offset;
   }
 
@@ -126,7 +126,7 @@ void for_each_torn(const Asked& asked, Visit&& visit) {
     const std::vector<Instant> decided = decisions_of(view, view.transactional_id(spec.transactional_id));
     std::map<Instant, std::pair<bool, bool>> parts;  // seen, missing
     view.history().producer(host)->payloads.each([&](PayloadId id, const Payload& payload) {
-      const auto end = std::lower_bound(decided.begin(), decided.end(), payload.closed);
+      const auto end = std::ranges::lower_bound(decided, payload.closed);
       if (end == decided.end()) return;
       const VisibilityChecker::Visibility visibility = checker.check(id, payload);
       auto& [seen, missing] = parts[*end];

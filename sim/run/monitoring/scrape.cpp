@@ -33,8 +33,8 @@ class Scraper {
       if (broker == nullptr) continue;
       add_replicas(host, *broker);
       add_directories(host, *broker);
-      const auto in_service = std::count_if(host.io_threads.free_at.begin(), host.io_threads.free_at.end(),
-                                            [this](Instant free) { return free > view_.now(); });
+      const auto in_service =
+          std::ranges::count_if(host.io_threads.free_at, [this](Instant free) { return free > view_.now(); });
       add({Family::request_queue, std::max<std::int64_t>(0, host.queued - in_service), &host});
       if (broker->accepts_clients() && (newest == nullptr || broker->image().end > newest->image().end))
         newest = broker;

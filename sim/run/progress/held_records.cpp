@@ -24,9 +24,8 @@ void add_held_part(std::vector<PolledRecords>& list, PolledRecords range, std::i
 
 HeldRecords held_records(const View& view, const ConsumerDriver& member) {
   HeldRecords held;
-  held.queued.assign(member.work.waiting.begin(), member.work.waiting.end());
-  for (const WorkerThread& thread : member.work.threads)
-    held.queued.insert(held.queued.end(), thread.queue.begin(), thread.queue.end());
+  held.queued.assign_range(member.work.waiting);
+  for (const WorkerThread& thread : member.work.threads) held.queued.append_range(thread.queue);
   if (member.to_process.empty()) return held;
   std::int64_t reported = member.done_of_front;
   std::int64_t done = reported + done_before(view.host(member.host), member, view.now(), std::nullopt);

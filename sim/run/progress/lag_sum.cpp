@@ -140,8 +140,8 @@ class LagUpdate {
         const auto* commit = get_if<OffsetCommitRecord>(&record.value);
         if (commit == nullptr || commit->group != current_id) continue;
         const auto now = committed.find(commit->partition);
-        const auto old = std::partition_point(known.begin(), known.end(),
-                                              [&](const auto& input) { return input.partition < commit->partition; });
+        const auto old =
+            std::ranges::partition_point(known, [&](const auto& input) { return input.partition < commit->partition; });
         if (now == committed.end() || old == known.end() || old->partition != commit->partition) return false;
         if (const GroupLag::Input input{now->first, now->second.offset.value()}; input != *old)
           commit_differs(std::exchange(*old, input), input);
@@ -176,7 +176,7 @@ class LagUpdate {
                          if (part == group_.parts.end()) return;
                          group_.invalidate(input.partition, part->second, LagCache::kMembers);
                          std::vector<HostIndex>& hosts = part->second.members;
-                         const auto place = std::lower_bound(hosts.begin(), hosts.end(), driver.host);
+                         const auto place = std::ranges::lower_bound(hosts, driver.host);
                          if (place == hosts.end() || *place != driver.host) hosts.insert(place, driver.host);
                        }};
     if (std::exchange(member.claim, claim) != claim)

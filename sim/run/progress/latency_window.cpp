@@ -24,8 +24,8 @@ namespace kafkasim::sim {
     if (count > before) added_.push_back({index, count - before});
     return true;
   });
-  const auto middle = all_.insert(all_.end(), fresh.begin(), fresh.end());
-  std::inplace_merge(all_.begin(), middle, all_.end(), [](Bucket a, Bucket b) { return a.index < b.index; });
+  const auto middle = all_.insert_range(all_.end(), fresh);
+  std::ranges::inplace_merge(all_, middle, {}, &Bucket::index);
 }
 
 std::optional<Duration> LatencyWindow::percentile(std::int64_t percent) const {

@@ -11,8 +11,7 @@ namespace kafkasim::sim {
 namespace {
 
 auto first_batch_from(const core::Log& log, std::int64_t offset) {
-  return std::lower_bound(log.batches().begin(), log.batches().end(), Offset{offset},
-                          [](const Batch& candidate, Offset at) { return candidate.next_offset() <= at; });
+  return std::ranges::upper_bound(log.batches(), Offset{offset}, {}, &Batch::next_offset);
 }
 
 }  // namespace

@@ -46,8 +46,7 @@ std::int64_t OmittedPeriod::before(Instant until, std::int64_t records) const {
 }
 
 bool OmittedLoad::contains(Instant at) const {
-  return std::any_of(periods.begin(), periods.end(),
-                     [at](const auto& period) { return period->begin < at && at <= period->end; });
+  return std::ranges::any_of(periods, [at](const auto& period) { return period->begin < at && at <= period->end; });
 }
 
 Instant omitted_until(const View& view) { return std::min(view.now(), view.timeline().traffic_end); }

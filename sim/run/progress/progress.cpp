@@ -55,14 +55,13 @@ std::vector<TopicPartition> GroupProgress::partitions() const {
     return found;
   }
   for (const AssignedPartition& assigned : spec_->assign)
-    if (const TopicPartition tp{view_.topic(assigned.topic), assigned.partition};
-        std::find(found.begin(), found.end(), tp) == found.end())
+    if (const TopicPartition tp{view_.topic(assigned.topic), assigned.partition}; !std::ranges::contains(found, tp))
       found.push_back(tp);
   for (const std::string& topic : spec_->topics)
     for (const TopicPartition tp : view_.partitions(view_.topic(topic))) found.push_back(tp);
   if (kind_ == Kind::share && spec_->used_by_timeline)  // it may have subscribed to further topics
     for (const auto& [tp, state] : view_.share_history(id_)->partitions)
-      if (std::find(found.begin(), found.end(), tp) == found.end()) found.push_back(tp);
+      if (!std::ranges::contains(found, tp)) found.push_back(tp);
   return found;
 }
 

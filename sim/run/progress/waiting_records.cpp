@@ -108,8 +108,8 @@ Instant ProducerWaits::oldest(const View& view, const ProducerDriver& driver, st
 
 GroupWaits::GroupWaits(const View& view, GroupId group) : id_{group} {
   const std::vector<MemberSpec>& members = view.scenario().consumers[static_cast<std::size_t>(group.value())].members;
-  awaits_commits_ = std::any_of(members.begin(), members.end(),
-                                [](const MemberSpec& member) { return member.pipeline.transactional(); });
+  awaits_commits_ =
+      std::ranges::any_of(members, [](const MemberSpec& member) { return member.pipeline.transactional(); });
 }
 
 Instant GroupWaits::oldest(const View& view, const std::vector<UnansweredRecords>& in_producers) {
@@ -129,16 +129,16 @@ Instant GroupWaits::oldest(const View& view, const std::vector<UnansweredRecords
 
 // For partition -1, it returns the first one of the topic.
 GroupWaits::Partition* GroupWaits::find(TopicPartition tp) {
-  const auto found = std::partition_point(partitions_.begin(), partitions_.end(),
-                                          [tp](const Partition& partition) { return partition.id < tp; });
+  const auto found =
+      std::ranges::partition_point(partitions_, [tp](const Partition& partition) { return partition.id < tp; });
   if (found == partitions_.end()) return nullptr;
   return found->id == tp || (tp.partition < 0 && found->id.topic == tp.topic) ? &*found : nullptr;
 }
 
 void GroupWaits::list_partitions(const GroupProgress& progress) {
   std::vector<TopicPartition> ids = progress.partitions();
-  std::sort(ids.begin(), ids.end());
-  ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
+  std::ranges::sort(ids);
+  ids.erase(std::ranges::unique(ids).begin(), ids.end());
   std::vector<Partition> listed;
   for (const TopicPartition tp : ids) {
     const Partition* known = find(tp);
@@ -262,7 +262,7 @@ Instant GroupWaits::oldest_late_record(const View& view, const core::Log& log, P
   }
   partition.examined = log.log_end().value();
   Instant sent = kNever;
-  const auto waiting = std::find_if(late.begin(), late.end(), [&](const LateBatch& entry) {
+  const auto waiting = std::ranges::find_if(late, [&](const LateBatch& entry) {
     std::int64_t from = entry.offset.value();
     const bool is_ahead = from >= std::max(partition.finished, log.first_held().value());
     const Batch* batch = is_ahead ? log.batch_at(entry.offset) : nullptr;
@@ -309,8 +309,8 @@ Instant GroupWaits::oldest_in_producers(const View& view, const std::vector<Unan
   Instant oldest = kNever;
   if (group.began.empty() || partitions_.empty()) return oldest;
   const TopicId lowest = partitions_.front().id.topic, highest = partitions_.back().id.topic;
-  auto at = std::partition_point(records.begin(), records.end(),
-                                 [lowest](const UnansweredRecords& entry) { return entry.partition.topic < lowest; });
+  auto at = std::ranges::partition_point(
+      records, [lowest](const UnansweredRecords& entry) { return entry.partition.topic < lowest; });
   for (; at != records.end() && at->partition.topic <= highest; ++at) {
     const UnansweredRecords& waiting = *at;
     const Partition* partition = waiting.sent < oldest ? find(waiting.partition) : nullptr;
@@ -332,8 +332,8 @@ Instant GroupWaits::oldest_in_producers(const View& view, const std::vector<Unan
 Instant GroupWaits::oldest_in_second_cluster(const View& view, const MovedClient& group) const {
   Instant oldest = kNever;
   const auto search = [&](const TargetLog& log, std::int64_t next) {
-    const auto run = std::partition_point(log.runs.begin(), log.runs.end(),
-                                          [next](const TargetRun& read) { return read.offset + read.count <= next; });
+    const auto run = std::ranges::partition_point(
+        log.runs, [next](const TargetRun& read) { return read.offset + read.count <= next; });
     if (run == log.runs.end()) return;
     const auto skip = static_cast<std::int32_t>(run->skip + std::max<std::int64_t>(0, next - run->offset));
     oldest = std::min(oldest, due_time(view, *run->batch, view.history().identify(*run->batch, skip, 1).front()));

@@ -64,8 +64,7 @@ void add_server(World& world, const QueueSpec& spec) {
 }
 
 std::size_t server_named(const Scenario& scenario, const std::string& name) {
-  const auto found = std::find_if(scenario.queues.begin(), scenario.queues.end(),
-                                  [&](const QueueSpec& spec) { return spec.name == name; });
+  const auto found = std::ranges::find_if(scenario.queues, [&](const QueueSpec& spec) { return spec.name == name; });
   INVARIANT(found != scenario.queues.end(), "the reader refuses unknown queues");
   return static_cast<std::size_t>(found - scenario.queues.begin());
 }

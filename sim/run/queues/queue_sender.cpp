@@ -109,8 +109,8 @@ std::int64_t message_group(const World& world, const QueueSender& sender, std::i
     return std::stoll(text.substr(1));
   constexpr std::int64_t kFirstConstant = std::int64_t{1} << 62;
   const std::vector<SenderSpec>& senders = world.scenario().senders;
-  const auto first = std::find_if(senders.begin(), senders.end(),
-                                  [&key](const SenderSpec& candidate) { return candidate.key == key; });
+  const auto first =
+      std::ranges::find_if(senders, [&key](const SenderSpec& candidate) { return candidate.key == key; });
   return kFirstConstant + (first - senders.begin());
 }
 
@@ -187,8 +187,7 @@ void on_response(World& world, QueueSender& sender, const QueueMessage& response
 void on_server_lost(World& world, QueueSender& sender, std::size_t server) {
   std::vector<std::int64_t> unknown;
   for (const auto& [number, message] : sender.open)
-    if (std::find(message.missing.begin(), message.missing.end(), server) != message.missing.end())
-      unknown.push_back(number);
+    if (std::ranges::contains(message.missing, server)) unknown.push_back(number);
   for (const std::int64_t number : unknown) record_outcome(world, sender, server, number, Outcome::unknown);
 }
 

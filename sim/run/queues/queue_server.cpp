@@ -36,8 +36,8 @@ std::int32_t group_number(const World& world, const QueueConnection& connection)
 }
 
 QueueConnection* find_connection(QueueServer& server, queue::WorkerId id) {
-  const auto found = std::partition_point(server.connections.begin(), server.connections.end(),
-                                          [id](const QueueConnection& connection) { return connection.id < id; });
+  const auto found = std::ranges::partition_point(
+      server.connections, [id](const QueueConnection& connection) { return connection.id < id; });
   return found == server.connections.end() || found->id != id ? nullptr : &*found;
 }
 
@@ -159,9 +159,8 @@ void answer_receives(World& world, QueueServer& server) {
   for (auto& [group, waiting] : server.receiving)
     if (!waiting.empty()) cursors.push_back({&waiting, waiting.begin()});
   while (!cursors.empty()) {
-    const auto first = std::min_element(cursors.begin(), cursors.end(), [](const Cursor& a, const Cursor& b) {
-      return a.next->arrival < b.next->arrival;
-    });
+    const auto first = std::ranges::min_element(
+        cursors, [](const Cursor& a, const Cursor& b) { return a.next->arrival < b.next->arrival; });
     QueueConnection& connection = connection_of(server, first->next->connection);
     const Deliveries found = fetch_for(world, server, connection);
     deliver(world, server, found);
@@ -290,8 +289,8 @@ void connect(World& world, QueueServer& server, std::size_t worker) {
     return;
   // After a power loss, the host resets its old connection at the first packet. RabbitMQ waits for missed heartbeats.
   if (!holds_alternative<queue::RabbitQueue>(server.store)) {
-    const auto old = std::find_if(server.connections.begin(), server.connections.end(),
-                                  [worker](const QueueConnection& connection) { return connection.worker == worker; });
+    const auto old = std::ranges::find_if(
+        server.connections, [worker](const QueueConnection& connection) { return connection.worker == worker; });
     if (old != server.connections.end()) close(world, server, old->id);
   }
   consumer.connection = queue::WorkerId{server.next_connection_id++};

@@ -44,7 +44,7 @@ bool fails(const World& world, const QueueWorker& worker, const queue::Message& 
   const std::vector<std::string>& keys = spec_of(world, worker).failing_keys;
   if (keys.empty()) return false;
   const KeyModel& key_model = world.queues.senders[static_cast<std::size_t>(message.sender)].keys;
-  return key_model.keyed() && std::find(keys.begin(), keys.end(), key_model.text(message.number)) != keys.end();
+  return key_model.keyed() && std::ranges::contains(keys, key_model.text(message.number));
 }
 
 void fail(World& world, QueueWorker& worker, const queue::Delivery& delivery) {

@@ -55,10 +55,10 @@ Instant next_point_of_interest(const World& world) {
   for (const ProducerSpec& producer : world.scenario().producers)
     if (producer.stop) consider(kStart + *producer.stop);
   const auto& partitions = View{world}.metadata().partitions;
-  if (std::any_of(partitions.begin(), partitions.end(), [](const auto& partition) {
+  if (std::ranges::any_of(partitions, [](const auto& partition) {
         const std::vector<BrokerId>& isr = partition.second.isr;
         const BrokerId preferred = partition.second.replicas.front();
-        return partition.second.leader != preferred && std::count(isr.begin(), isr.end(), preferred) > 0;
+        return partition.second.leader != preferred && std::ranges::contains(isr, preferred);
       }))
     for (const Host& host : world.hosts)
       for (const TimerSlot& slot : host.timers)
@@ -77,9 +77,8 @@ bool timeline_needs_load(const World& world) {
       return true;
   }
   const auto& partitions = View{world}.metadata().partitions;
-  return std::any_of(partitions.begin(), partitions.end(), [](const auto& partition) {
-    return partition.second.isr.size() < partition.second.replicas.size();
-  });
+  return std::ranges::any_of(
+      partitions, [](const auto& partition) { return partition.second.isr.size() < partition.second.replicas.size(); });
 }
 
 bool has_waiting_producer(const World& world) {
@@ -88,7 +87,7 @@ bool has_waiting_producer(const World& world) {
       if (const auto open = gap.open(world.now());
           open && gap.outstanding() > 0 && open->end - open->begin >= GapMeter::kWindow)
         return true;
-  return std::any_of(world.producers.begin(), world.producers.end(), [](const ProducerDriver& driver) {
+  return std::ranges::any_of(world.producers, [](const ProducerDriver& driver) {
     return driver.blocked || driver.closed_loop || driver.full_speed || !driver.traffic.is_steady();
   });
 }
@@ -133,8 +132,7 @@ bool Focus::is_calm(const World& world) {
   const bool is_quiet = !is_starting && last.changes == window_.changes && last.ends.size() == positions.size() &&
                         !has_waiting_producer(world) &&
                         std::equal(positions.begin(), positions.end(), last.ends.begin(), std::greater_equal{}) &&
-                        std::all_of(last.smallest.begin(), last.smallest.end(),
-                                    [&](std::int64_t backlog) { return backlog <= per_second; });
+                        std::ranges::all_of(last.smallest, [&](std::int64_t backlog) { return backlog <= per_second; });
   if (!is_quiet) changed_at_ = world.now();
   if (!is_quiet) edges_.clear();
   if (edges_.size() == kEdgesOfFourWindows) edges_.erase(edges_.begin());
@@ -164,8 +162,8 @@ Instant Focus::follow(World& world) {
     return now + kFocusSampleTime;
   Instant until = next - lead_in_of(world);
   if (const std::vector<LoadPause>& allowed = *world.scenario().focus; !allowed.empty()) {
-    const auto within = std::find_if(allowed.begin(), allowed.end(),
-                                     [now](const LoadPause& pause) { return pause.begin <= now && now < pause.end; });
+    const auto within =
+        std::ranges::find_if(allowed, [now](const LoadPause& pause) { return pause.begin <= now && now < pause.end; });
     until = within == allowed.end() ? now : std::min(until, within->end + kFocusSampleTime);
   }
   const Duration gap = (until - now) / 1s * 1s;

@@ -44,7 +44,7 @@ bool stays_on_partitions(const Scenario& scenario, const ProducerSpec& producer)
   if (producer.key.kind != KeySpec::Kind::none && !producer.config.partitioner_ignore_keys) return false;
   std::int64_t partitions = std::numeric_limits<std::int32_t>::max();  // of a topic that the scenario does not declare
   for (const TopicSpec& topic : scenario.topics)
-    if (std::count(producer.topics.begin(), producer.topics.end(), topic.name) > 0) partitions = topic.partitions;
+    if (std::ranges::contains(producer.topics, topic.name)) partitions = topic.partitions;
   const std::int64_t batch = 1 + producer.config.batch_size / (producer.value_size.first + kSmallestRecord);
   const std::int64_t records = producer.config.client.is_librdkafka() ? 1 : batch;  // it changes after milliseconds
   return partitions > 1 && records * partitions > producer.rate.per_1000s / 1000;
@@ -98,8 +98,8 @@ std::string obstacle_in_group(const Scenario& scenario, const GroupSpec& group) 
     return "a poll of '" + group.name + "' can be late without any fault";
   if (member.commit != CommitMode::automatic && member.commit != CommitMode::sync && member.commit != CommitMode::async)
     return "the healthy time may matter with this 'commit' of '" + group.name + "'";
-  const bool is_uneven = std::any_of(scenario.producers.begin(), scenario.producers.end(),
-                                     [&](const ProducerSpec& spec) { return may_load_one_member(spec, group); });
+  const bool is_uneven = std::ranges::any_of(
+      scenario.producers, [&](const ProducerSpec& spec) { return may_load_one_member(spec, group); });
   if (busiest_member_load(scenario, group) * (is_uneven ? std::ssize(group.members) : 1) > kHighLoad)
     return "'" + group.name + "' can build up a backlog without any fault";
   return commits_drift(scenario, group) ? "the load shifts the automatic commits of '" + group.name + "'" : "";
@@ -117,7 +117,7 @@ const Entry* crash_with_long_recovery(const Scenario& scenario) {
   for (const Entry& entry : scenario.timeline) {
     const Duration at = entry.when.kind == When::Kind::at ? entry.when.at.high : written_duration(scenario);
     const auto is_client = [](const Target& target) { return target.kind == TargetKind::client; };
-    if (entry.is<verbs::Crash>() && !std::all_of(entry.targets.begin(), entry.targets.end(), is_client) &&
+    if (entry.is<verbs::Crash>() && !std::ranges::all_of(entry.targets, is_client) &&
         bytes_per_1000s * static_cast<Wide>(at / 1s) >
             kNoticeableMs * static_cast<Wide>(scenario.cluster.host.recovery_bytes))
       return &entry;
@@ -140,7 +140,7 @@ bool is_only_fault_of_spare_broker(const Scenario& scenario, const Entry& crash)
   return scenario.timeline.size() == 1 && crash.when.kind == When::Kind::at && is_one_broker &&
          (!crash.lasts || crash.lasts->low >= session) && !cluster.combined && scenario.automatic_topics.empty() &&
          std::min(cluster.brokers, 3) > cluster.config.min_insync_replicas &&
-         std::all_of(scenario.topics.begin(), scenario.topics.end(), has_spare_replica);
+         std::ranges::all_of(scenario.topics, has_spare_replica);
 }
 
 // A healthy cluster adds nothing to these metrics.
@@ -214,20 +214,19 @@ constexpr std::string_view kMetricsOfTimers =
 bool is_ruled_out(const Scenario& scenario, const Term& count) {
   const auto& timeline = scenario.timeline;
   const auto observes = [](const Entry& entry) { return entry.verb().only_observes; };
-  if (std::all_of(timeline.begin(), timeline.end(), observes)) return is_listed_in(kMetricsOfFaults, count);
+  if (std::ranges::all_of(timeline, observes)) return is_listed_in(kMetricsOfFaults, count);
   const auto can_lose_data = [](const Entry& entry) {
     return entry.verb().can_lose_data || entry.verb().admin_request;  // such as an unclean election
   };
   const auto elects_unclean = [](const TopicSpec& topic) { return topic.config.unclean_leader_election_enable; };
-  if (scenario.cluster.config.unclean_leader_election_enable ||
-      std::any_of(timeline.begin(), timeline.end(), can_lose_data) ||
-      std::any_of(scenario.topics.begin(), scenario.topics.end(), elects_unclean))
+  if (scenario.cluster.config.unclean_leader_election_enable || std::ranges::any_of(timeline, can_lose_data) ||
+      std::ranges::any_of(scenario.topics, elects_unclean))
     return false;
   const std::vector<std::string>& named = count.name.subject.producers;
-  return std::all_of(scenario.producers.begin(), scenario.producers.end(), [&](const ProducerSpec& producer) {
+  return std::ranges::all_of(scenario.producers, [&](const ProducerSpec& producer) {
     const bool writes_once = producer.config.enable_idempotence && producer.on_failure != OnSendFailure::resend &&
                              !producer.resend_after;
-    return (!named.empty() && std::count(named.begin(), named.end(), producer.name) == 0) ||
+    return (!named.empty() && !std::ranges::contains(named, producer.name)) ||
            (is_listed_in(" lost ", count) && producer.config.acks == Acks::all) ||
            (is_listed_in(" duplicated reordered ", count) && writes_once);
   });
@@ -324,7 +323,7 @@ std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& grou
   for (const TopicSpec& topic : scenario.topics) {
     if (!may_read(group, topic.name)) continue;
     for (const ProducerSpec& producer : scenario.producers) {
-      if (std::count(producer.topics.begin(), producer.topics.end(), topic.name) == 0) continue;
+      if (!std::ranges::contains(producer.topics, topic.name)) continue;
       const bool is_skewed = producer.key.kind == KeySpec::Kind::constant || producer.key.kind == KeySpec::Kind::hot ||
                              producer.key.kind == KeySpec::Kind::zipf ||
                              producer.partition.kind == PartitionChoice::Kind::fixed;
@@ -359,8 +358,7 @@ bool is_judged_by_focus(const Scenario& scenario, const std::string& expectation
   for (const ExpectLine& line : scenario.expect)
     if (line.text == expectation && !is_judged_line(scenario, line, holds)) return false;
   const auto is_same = [&](const ExpectLine& line) { return line.text == expectation; };
-  return std::any_of(scenario.expect.begin(), scenario.expect.end(), is_same) ||
-         is_judged_line(scenario, {expectation, {}, {}}, holds);
+  return std::ranges::any_of(scenario.expect, is_same) || is_judged_line(scenario, {expectation, {}, {}}, holds);
 }
 
 bool is_beyond_chance(const Scenario& scenario, const std::string& expectation, const Value& measured) {

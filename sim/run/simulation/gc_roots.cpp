@@ -1,4 +1,3 @@
-#include "core/base/has_element.hpp"
 #include "core/base/lookup.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "core/protocol/broker_settings.hpp"
@@ -91,7 +90,7 @@ bool brokers_may_compact(const Scenario& scenario) {
     if (change != nullptr && change->broker && with_settings(BrokerConfig{}, change->set_on_brokers).log_compacts)
       return true;
     for (const SettingText& setting : entry.action().new_settings())
-      if (setting.name == "log.cleanup.policy" && setting.text.find("compact") != std::string::npos) return true;
+      if (setting.name == "log.cleanup.policy" && setting.text.contains("compact")) return true;
   }
   return false;
 }
@@ -136,7 +135,7 @@ bool can_retire_outputs(const Scenario& scenario, const GroupSpec& own, const Me
   const std::vector<std::string> forwarding = forwarding_topics(scenario);
   for (const std::string& topic : forwarding)
     if (may_read(own, topic)) return false;
-  return std::none_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const GroupSpec& group) {
+  return std::ranges::none_of(scenario.consumers, [&](const GroupSpec& group) {
     if (member.pipeline.stateful() && may_read(group, member.pipeline.store.changelog)) return true;
     return group.one_by_one() && group.used_by_timeline;
   });
@@ -153,23 +152,22 @@ std::string reason_to_keep(const Scenario& scenario, const GroupSpec& group) {
 }  // namespace
 
 bool may_read(const GroupSpec& group, const std::string& topic) {
-  const auto subscribes = [&topic](const auto& reader) { return has_element(reader.topics, topic); };
-  return subscribes(group) || subscribes(group.prototype) ||
-         std::any_of(group.members.begin(), group.members.end(), subscribes) ||
-         std::any_of(group.assign.begin(), group.assign.end(),
-                     [&topic](const AssignedPartition& assigned) { return assigned.topic == topic; });
+  const auto subscribes = [&topic](const auto& reader) { return std::ranges::contains(reader.topics, topic); };
+  return subscribes(group) || subscribes(group.prototype) || std::ranges::any_of(group.members, subscribes) ||
+         std::ranges::any_of(group.assign,
+                             [&topic](const AssignedPartition& assigned) { return assigned.topic == topic; });
 }
 
 bool tracks_each_record(const Scenario& scenario) {
-  return std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
-                     [](const GroupSpec& group) { return group.one_by_one(); });
+  return std::ranges::any_of(scenario.consumers, [](const GroupSpec& group) { return group.one_by_one(); });
 }
 
 bool no_broker_faults(const Scenario& scenario) {
   if (scenario.outside) return false;                      // `kafkasim tell` can add any fault
   if (scenario.cluster.disk.capacity_bytes) return false;  // a broker whose disks are full stops by itself
-  return std::all_of(scenario.timeline.begin(), scenario.timeline.end(),
-                     [](const Entry& entry) { return !entry.verb().fault || entry.verb().affects == Affects::links; });
+  return std::ranges::all_of(scenario.timeline, [](const Entry& entry) {
+    return !entry.verb().fault || entry.verb().affects == Affects::links;
+  });
 }
 
 std::vector<std::string> compacted_topics(const Scenario& scenario) {
@@ -203,12 +201,12 @@ bool commits_may_expire(const Scenario& scenario, const GroupSpec& group) {
     retention = std::min(retention, config.offsets_retention);
   if (retention > max_run_time(scenario)) return false;
   // The offsets expire if the group becomes empty, or if a group with manual assignment stops committing.
-  const bool stops = std::any_of(group.members.begin(), group.members.end(), [](const MemberSpec& member) {
+  const bool stops = std::ranges::any_of(group.members, [](const MemberSpec& member) {
     return member.stop.has_value() || member.on_commit_error.ends_process();
   });
-  return stops || !group.assign.empty() ||
-         std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                     [](const Entry& entry) { return entry.verb().fault || entry.is<verbs::Leave>(); });
+  return stops || !group.assign.empty() || std::ranges::any_of(scenario.timeline, [](const Entry& entry) {
+           return entry.verb().fault || entry.is<verbs::Leave>();
+         });
 }
 
 std::vector<GcRoot> late_consumer_roots(const Scenario& scenario) {
@@ -220,10 +218,10 @@ std::vector<GcRoot> late_consumer_roots(const Scenario& scenario) {
       return member.config.auto_offset_reset == OffsetReset::earliest ||
              member.config.auto_offset_reset == OffsetReset::by_duration;
     };
-    if (std::none_of(group.members.begin(), group.members.end(), begins_at_start)) continue;
+    if (std::ranges::none_of(group.members, begins_at_start)) continue;
     const bool expires = commits_may_expire(scenario, group);
     const bool commits =
-        !expires && std::any_of(group.members.begin(), group.members.end(), [](const MemberSpec& member) {
+        !expires && std::ranges::any_of(group.members, [](const MemberSpec& member) {
           return member.commit == CommitMode::automatic ? member.config.enable_auto_commit
                                                         : member.commit != CommitMode::none;
         });
@@ -243,7 +241,7 @@ KeptRecords estimate_kept_records(const GcRoot& root, const Scenario& scenario) 
   KeptRecords kept;
   const Duration until = std::min(root.until, planned_duration(scenario));
   for (const ProducerSpec& producer : scenario.producers) {
-    const bool writes_topic = root.topic.empty() || has_element(producer.topics, root.topic);
+    const bool writes_topic = root.topic.empty() || std::ranges::contains(producer.topics, root.topic);
     const Duration end = std::min(until, producer.stop.value_or(until));
     if (!writes_topic || end <= producer.start.low) continue;
     const std::int64_t rate = rate_of(producer);

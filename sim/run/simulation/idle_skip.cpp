@@ -65,11 +65,9 @@ bool reads_skipped_work(const Scenario& scenario) {
                                            "read_from_cache",      "read_from_disk",  "size",      "burrow"};
   constexpr std::string_view kOffsetsTopic = "__consumer_offsets";
   for (const MetricUse& use : metric_uses(scenario))
-    if (std::count(std::begin(kMetrics), std::end(kMetrics), use.name->name) > 0 ||
-        use.text.find(kOffsetsTopic) != std::string::npos)
+    if (std::count(std::begin(kMetrics), std::end(kMetrics), use.name->name) > 0 || use.text.contains(kOffsetsTopic))
       return true;
-  return std::any_of(scenario.topics.begin(), scenario.topics.end(),
-                     [&](const TopicSpec& topic) { return topic.name == kOffsetsTopic; });
+  return std::ranges::any_of(scenario.topics, [&](const TopicSpec& topic) { return topic.name == kOffsetsTopic; });
 }
 
 template <class T>
@@ -85,8 +83,7 @@ bool is_filled_box(const Boxed<T>& box) {
 bool has_other_systems(const World& world) {
   bool found = false;
   world.each_field([&](const char*, const auto& member) { found = found || is_filled_box(member); });
-  return found || std::any_of(world.hosts.begin(), world.hosts.end(),
-                              [](const Host& host) { return is_beside_kafka(host.role); });
+  return found || std::ranges::any_of(world.hosts, [](const Host& host) { return is_beside_kafka(host.role); });
 }
 
 // A condition can depend on the time, and a fault makes the outcome depend on single messages.
@@ -98,7 +95,7 @@ bool timeline_is_busy(const World& world) {
       return true;
   }
   return world.timeline.catching > 0 || !world.network.degradations().empty() ||
-         std::any_of(world.timeline.entries.begin(), world.timeline.entries.end(), [](const EntryState& entry) {
+         std::ranges::any_of(world.timeline.entries, [](const EntryState& entry) {
            return !entry.cuts.empty() || (entry.status == EntryStatus::started && entry.unanswered > 0);
          });
 }
@@ -147,9 +144,9 @@ StateInstants list_instants(World& world, std::vector<Event>& events) {
   StateInstants state = instants_of(world);
   std::erase_if(state.held, [](const HeldInstant& held) {
     if (held.timer) return !held.host->up() || is_group_timer(held.host->timers[held.key]);
-    return held.use == InstantUse::group_timer &&
-           std::any_of(held.host->timers.begin(), held.host->timers.end(),
-                       [&](const TimerSlot& slot) { return is_group_timer(slot) && slot.deadline == held.value; });
+    return held.use == InstantUse::group_timer && std::ranges::any_of(held.host->timers, [&](const TimerSlot& slot) {
+             return is_group_timer(slot) && slot.deadline == held.value;
+           });
   });
   std::vector<std::uint64_t> seen(world.hosts.size());
   for (Event& event : events)
@@ -302,8 +299,7 @@ SkipPlan plan_skip(const World& world, const IdleWatch& watch, const StateInstan
     if (until < plan.until) std::tie(plan.until, plan.passed) = std::pair{until, passed};
   };
   const auto end_before = [&](Instant deadline, Duration lead) {
-    if (std::find(timers.begin(), timers.end(), deadline) == timers.end())
-      end_at(deadline - lead, lead == kPollTime ? deadline : now);
+    if (!std::ranges::contains(timers, deadline)) end_at(deadline - lead, lead == kPollTime ? deadline : now);
   };
   for (const Instant timer : timers) end_at(timer, timer);
   for (const Instant deadline : deadlines) end_before(deadline, kRearmTime);

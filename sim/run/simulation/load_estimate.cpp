@@ -41,7 +41,7 @@ ClusterLoad load_so_far(const World& world) {
     load.records = producer.counts.acked;
     load.latencies.push_back(producer.latency);
     if (const auto split = world.splits.producers().find(host); split != world.splits.producers().end())
-      load.latencies.insert(load.latencies.end(), split->second.parts.begin(), split->second.parts.end());
+      load.latencies.append_range(split->second.parts);
   }
   for (std::size_t i = 0; i < world.scenario().consumers.size(); ++i) {
     const GroupHistory& group = world.history.group(group_with_index(i));

@@ -22,7 +22,7 @@ OutputBatch::OutputBatch(World& world, TopicPartition tp, PayloadId id) : world_
 bool OutputBatch::must_stay() const {
   // The application sends a failed record again under the same index, so that two batches can hold it.
   if (!outputs_.empty() && world_.history.producer(producer_)->counts.failed > 0) return true;
-  return std::any_of(outputs_.begin(), outputs_.end(), [this](const auto& output) {
+  return std::ranges::any_of(outputs_, [this](const auto& output) {
     const RecordOrigin& input = output.second;
     const PartitionHistory& partition = world_.history.partition(input.partition);
     return partition.read_and_lost.contains(input.offset.value()) || partition.has_aborted(input.epoch, input.offset) ||

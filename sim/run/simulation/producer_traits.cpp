@@ -10,7 +10,7 @@ namespace kafkasim::sim {
 
 bool may_have_keys(const Scenario& scenario, const ProducerSpec& producer) {
   return producer.key.kind != KeySpec::Kind::none || !producer.member.empty() ||
-         std::any_of(scenario.timeline.begin(), scenario.timeline.end(), verbs::sends_given_keys);
+         std::ranges::any_of(scenario.timeline, verbs::sends_given_keys);
 }
 
 bool may_resend(const Scenario& scenario, const ProducerSpec& producer) {

@@ -9,7 +9,6 @@
 #include <string>
 #include <type_traits>
 
-#include "core/base/has_element.hpp"
 #include "core/broker/share/share_views.hpp"
 #include "core/group/coordinator.hpp"
 #include "sim/run/history/share_history.hpp"
@@ -94,15 +93,15 @@ void add_held_by_applications(const World& world, LeastOffsets& named) {
 std::set<std::string> subscribed_later(const Scenario& scenario) {
   std::set<std::string> topics;
   for (const Entry& entry : scenario.timeline)
-    if (const auto* call = entry.get_if<verbs::Subscribe>()) topics.insert(call->topics.begin(), call->topics.end());
+    if (const auto* call = entry.get_if<verbs::Subscribe>()) topics.insert_range(call->topics);
   return topics;
 }
 
 bool reads(const World& world, const GroupSpec& group, TopicPartition tp, const std::set<std::string>& later_topics) {
   const std::string& topic = world.plan->names->topic(tp.topic);
   if (group.assign.empty() && may_read(group, topic)) return true;
-  return later_topics.contains(topic) || has_element(group.topics, topic) ||
-         std::any_of(group.assign.begin(), group.assign.end(), [&](const AssignedPartition& assigned) {
+  return later_topics.contains(topic) || std::ranges::contains(group.topics, topic) ||
+         std::ranges::any_of(group.assign, [&](const AssignedPartition& assigned) {
            return assigned.topic == topic && assigned.partition == tp.partition;
          });
 }
@@ -112,7 +111,7 @@ bool begins_at_the_end(const GroupSpec& group) {
     const OffsetReset reset = member.config.auto_offset_reset;
     return reset == OffsetReset::latest || reset == OffsetReset::none;
   };
-  return latest(group.prototype) && std::all_of(group.members.begin(), group.members.end(), latest);
+  return latest(group.prototype) && std::ranges::all_of(group.members, latest);
 }
 
 // How far back a group can begin in a partition, from the nearest to the farthest.
@@ -127,10 +126,10 @@ Reach may_begin(const Scenario& scenario, const GroupSpec& group) {
 bool is_on_all_replicas(const View& view, TopicPartition tp) {
   const core::Partition* leader = view.leader_replica(tp);
   if (leader == nullptr || view.history().partition(tp).elections_unclean > 0) return false;
-  return std::all_of(leader->replicas().begin(), leader->replicas().end(), [&](BrokerId broker) {
+  return std::ranges::all_of(leader->replicas(), [&](BrokerId broker) {
     const core::Partition* replica = view.replica(tp, broker);
     return replica != nullptr && replica->log().log_end() >= leader->high_watermark() &&
-           replica->leader_epoch() == leader->leader_epoch() && has_element(leader->isr(), broker);
+           replica->leader_epoch() == leader->leader_epoch() && std::ranges::contains(leader->isr(), broker);
   });
 }
 

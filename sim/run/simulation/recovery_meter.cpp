@@ -4,6 +4,7 @@
 #include <array>
 #include <chrono>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "core/base/stable_order.hpp"
@@ -23,7 +24,7 @@ constexpr Duration kLongestStep = 500ms;  // in a quiet or very large cluster
 constexpr Duration kLeastRise = 50ms, kLongestWindow = 5s;
 
 std::set<std::string> topics_of(const GroupSpec& group) {
-  std::set<std::string> topics{group.topics.begin(), group.topics.end()};
+  std::set<std::string> topics{std::from_range, group.topics};
   for (const AssignedPartition& assigned : group.assign) topics.insert(assigned.topic);
   return topics;
 }
@@ -48,7 +49,7 @@ bool is_rising(const std::vector<std::pair<Instant, Duration>>& ages, Instant no
   for (const auto& [at, age] : ages)
     if (const auto index = static_cast<std::size_t>((now - at) / window); index < lowest.size())
       lowest[index] = std::min(lowest[index], age);
-  if (std::count(lowest.begin(), lowest.end(), Duration::max()) > 0) return false;
+  if (std::ranges::contains(lowest, Duration::max())) return false;
   return lowest[0] > normal && lowest[0] - lowest[1] >= kLeastRise && lowest[1] - lowest[2] >= kLeastRise;
 }
 
@@ -107,7 +108,7 @@ void RecoveryMeter::add_clients(const World& world) {
           const ProducerDriver& driver = world.producers[writer];
           if (!driver.member)
             client.sources.push_back(writer);
-          else if (std::count(upstream.begin(), upstream.end(), group_of(driver)) == 0)
+          else if (!std::ranges::contains(upstream, group_of(driver)))
             upstream.push_back(group_of(driver));
         }
     client.follows_pipeline = upstream.size() > 1;
@@ -118,7 +119,7 @@ void RecoveryMeter::advance(const World& world, Instant until) {
   while (next_ < until) {
     sample(world, next_);
     const auto waits = [](const Client& client) { return client.oldest != kNever; };
-    if (until - next_ > kLongestStep && std::none_of(clients_.begin(), clients_.end(), waits)) next_ = until;
+    if (until - next_ > kLongestStep && std::ranges::none_of(clients_, waits)) next_ = until;
   }
 }
 
@@ -152,7 +153,7 @@ bool RecoveryMeter::read_waits(const World& world, Instant now) {
   const View view{world, now};
   if (now < read_at_ + kLongestStep) {
     const auto is_busy = [](const GroupWaits& group) { return group.is_busy(); };
-    if (world.active_at < read_at_ && std::none_of(groups_.begin(), groups_.end(), is_busy)) return true;
+    if (world.active_at < read_at_ && std::ranges::none_of(groups_, is_busy)) return true;
     const std::size_t work = view.metadata().partitions.size() / 16 + clients_.size();
     if (now < crossing_ && world.scheduler.executing() - read_event_ < work) return false;
   }
@@ -164,7 +165,7 @@ bool RecoveryMeter::read_waits(const World& world, Instant now) {
   const auto by_topic = [](const UnansweredRecords& a, const UnansweredRecords& b) {
     return a.partition.topic < b.partition.topic;
   };
-  if (!std::is_sorted(unanswered_.begin(), unanswered_.end(), by_topic)) stable_order(unanswered_, by_topic);
+  if (!std::ranges::is_sorted(unanswered_, by_topic)) stable_order(unanswered_, by_topic);
   for (std::size_t i = 0; i < groups_.size(); ++i) oldest_of_groups_[i] = groups_[i].oldest(view, unanswered_);
   for (Client& client : clients_) {
     client.oldest = client.group ? oldest_of_groups_[*client.group] : kNever;
@@ -243,8 +244,8 @@ void RecoveryMeter::follow_age(const World& world, Instant now, Client& client) 
 }
 
 void RecoveryMeter::follow_load(const World& world, Instant now, Client& client) const {
-  const bool has_load = std::any_of(client.sources.begin(), client.sources.end(),
-                                    [&](std::size_t i) { return is_sending(world, world.producers[i], now); });
+  const bool has_load =
+      std::ranges::any_of(client.sources, [&](std::size_t i) { return is_sending(world, world.producers[i], now); });
   if (has_load) client.load_ended = kNever;
   if (std::exchange(client.has_load, has_load) && !has_load && fault_ != kNever) {
     client.load_ended = now;
@@ -263,8 +264,7 @@ bool RecoveryMeter::is_unproven(const World& world, Instant now, const Client& c
   Instant changed = kEarliest;
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const std::vector<HostIndex>& hosts = world.timeline.entries[i].hosts;
-    if (!disturbs_clients(world, i) || (!hosts.empty() && std::all_of(hosts.begin(), hosts.end(), is_other_member)))
-      continue;
+    if (!disturbs_clients(world, i) || (!hosts.empty() && std::ranges::all_of(hosts, is_other_member))) continue;
     const EntryProgress entry = progress_of(world, i, now);
     const Instant applied = world.timeline.entries[i].applied_at;
     if (entry.is_endless ? client.fell_at > fault_ : entry.is_planned || entry.is_running) return true;
@@ -277,7 +277,7 @@ bool RecoveryMeter::is_unproven(const World& world, Instant now, const Client& c
 }
 
 bool RecoveryMeter::is_calm(const World& world, Instant now, Duration span) const {
-  return std::none_of(clients_.begin(), clients_.end(), [&](const Client& client) {
+  return std::ranges::none_of(clients_, [&](const Client& client) {
     return client.is_above || now - client.fell_at < span || (client.has_load && is_unproven(world, now, client));
   });
 }
@@ -310,7 +310,7 @@ void RecoveryMeter::finish(const World& world) {
     if (client.role != ClientRole::group) continue;
     const std::vector<MemberSpec>& members = world.scenario().consumers[*client.group].members;
     const auto is_instance = [](const MemberSpec& member) { return member.pipeline.on(); };
-    figures.is_of_pipeline = !members.empty() && std::all_of(members.begin(), members.end(), is_instance);
+    figures.is_of_pipeline = !members.empty() && std::ranges::all_of(members, is_instance);
   }
 }
 

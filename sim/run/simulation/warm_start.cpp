@@ -3,6 +3,8 @@
 #include <string>
 #include <type_traits>
 
+#include <fmt/format.h>
+
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/settings.hpp"
@@ -64,7 +66,7 @@ std::string member_obstacle(const World& world, const ConsumerDriver& driver) {
       has_partitions = true;
       if (shares != nullptr ? shares->find(tp) == nullptr
                             : !group.last_owner.contains(tp) || group.ownerless_since.contains(tp))
-        return "is in a group in which no member gets " + name + "-" + std::to_string(tp.partition);
+        return fmt::format("is in a group in which no member gets {}-{}", name, tp.partition);
     }
   const core::Consumer* consumer = host.consumer();
   if (consumer == nullptr) return has_partitions && host.share_consumer()->assignment().empty() ? "cannot join" : "";
@@ -161,10 +163,10 @@ bool warm_up(World& world, bool is_last_attempt) {
     if (!is_last_attempt) return false;
     const Scenario& scenario = world.scenario();
     const int line = scenario.start_place.line;
-    throw WarmStartFailed{scenario.file + (line > 0 ? ":" + std::to_string(line) : "") +
-                              ": 'start: " + (scenario.is_running ? "running" : "warm") + "' does not work, because " +
-                              obstacle + "; write 'start: cold' to see the cause",
-                          obstacle};
+    throw WarmStartFailed{
+        fmt::format("{}{}: 'start: {}' does not work, because {}; write 'start: cold' to see the cause", scenario.file,
+                    line > 0 ? ":" + std::to_string(line) : "", scenario.is_running ? "running" : "warm", obstacle),
+        obstacle};
   }
   if (world.scenario().is_running) {
     introduce_producers(world);

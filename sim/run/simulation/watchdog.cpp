@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/run_limits.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/simulation/settled.hpp"
@@ -21,10 +23,10 @@ constexpr Duration kProgress = 1ms;
 
 std::string run_position(const World& world) {
   const std::string& variant = world.scenario().variant;
-  return "the run" + (variant.empty() ? "" : " of variant " + variant) + " with seed " +
-         std::to_string(world.scenario().seed) +
-         (world.now() < kStart ? " stopped during the warm-up, before time 0"
-                               : " stopped at " + duration_text(world.now() - kStart) + " of simulated time");
+  return fmt::format("the run{} with seed {}{}", variant.empty() ? "" : " of variant " + variant, world.scenario().seed,
+                     world.now() < kStart
+                         ? " stopped during the warm-up, before time 0"
+                         : " stopped at " + duration_text(world.now() - kStart) + " of simulated time");
 }
 
 std::string pending_work(const World& world) {
@@ -39,7 +41,7 @@ std::string pending_work(const World& world) {
   std::string text;
   for (std::size_t i = 0; i < std::min(pending.size(), kShown); ++i)
     text += (i == 0 ? "; pending: " : "; ") + pending[i];
-  return pending.size() > kShown ? text + "; and " + std::to_string(pending.size() - kShown) + " more" : text;
+  return pending.size() > kShown ? fmt::format("{}; and {} more", text, pending.size() - kShown) : text;
 }
 
 const char* advice_for(Role role) {
@@ -60,8 +62,8 @@ void Watchdog::check(const World& world, const Event& event) {
   if (const StopReason reason = run_limits.requested; reason != StopReason::none && obeys_requests_)
     throw RunStopped{reason, stop_position(world, reason)};
   if (events > max_events)
-    throw RunStopped{StopReason::event_limit, "--max-events " + std::to_string(max_events) +
-                                                  " was reached: " + run_position(world) + pending_work(world)};
+    throw RunStopped{StopReason::event_limit, fmt::format("--max-events {} was reached: {}{}", max_events,
+                                                          run_position(world), pending_work(world))};
 
   if (world.now() - progress_at_ >= kProgress) {
     progress_at_ = world.now();

@@ -1,6 +1,8 @@
 // Damages a segment file of a broker that is down.
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/view.hpp"
@@ -19,7 +21,7 @@ std::string obstacle_to_damage(const Host& host, TopicPartition tp, const std::s
   const core::Log& log = host.log_dir->replicas.at(tp).log;
   const Offset offset{*damage.flip};
   if (offset >= std::max(log.log_start(), log.first_held()) && log.batch_at(offset) != nullptr) return {};
-  return "the log of " + name + " on " + host.name + " has no batch at offset " + std::to_string(*damage.flip);
+  return fmt::format("the log of {} on {} has no batch at offset {}", name, host.name, *damage.flip);
 }
 
 void damage_log(World& world, Host& host, TopicPartition tp, const verbs::Damage& damage) {

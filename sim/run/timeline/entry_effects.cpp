@@ -111,7 +111,7 @@ TargetObstacle client_obstacle(const View& view, const Entry& entry, const Host&
   }
   if (entry.is<verbs::Resume>() && !member->member.one_by_one() &&
       !any_entry(view, [&](const Entry& other, const EntryState& state) {
-        return other.is<verbs::Pause>() && std::count(state.hosts.begin(), state.hosts.end(), host.index) > 0;
+        return other.is<verbs::Pause>() && std::ranges::contains(state.hosts, host.index);
       }))
     return {EntryObstacle::not_paused};
   const GroupHistory& group = group_of_member(view, *member);

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/recorder.hpp"
@@ -133,7 +132,7 @@ void last_until(World& world, std::size_t index, Instant end) {
   const auto lengthen = [end](Instant& until) { until = until == kNever ? end : std::max(until, end); };
   lengthen(state.until);
   for (FaultOn& one : state.in_force)
-    if (has_element(state.hosts, one.host)) lengthen(one.until);
+    if (std::ranges::contains(state.hosts, one.host)) lengthen(one.until);
 }
 
 void expire(World& world, std::size_t index) {
@@ -155,8 +154,10 @@ void note_undone(World& world, const std::vector<HostIndex>& hosts, Recovery rec
     EntryState& state = world.timeline.entries[i];
     if (!undone || !state.active) continue;
     for (const FaultOn& fault : state.in_force)
-      if (world.phase == Phase::traffic && has_element(hosts, fault.host)) state.interrupt(fault.host, world.now());
-    const auto freed = std::erase_if(state.in_force, [&](const FaultOn& one) { return has_element(hosts, one.host); });
+      if (world.phase == Phase::traffic && std::ranges::contains(hosts, fault.host))
+        state.interrupt(fault.host, world.now());
+    const auto freed =
+        std::erase_if(state.in_force, [&](const FaultOn& one) { return std::ranges::contains(hosts, one.host); });
     if (freed > 0 && state.in_force.empty()) end_entry(world, i);
   }
 }

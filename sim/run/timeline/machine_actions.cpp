@@ -48,8 +48,7 @@ bool verbs::PowerLoss::apply(World& world, std::size_t index) {
   for_each_target(world, index, [&](Host& host) {
     for (std::size_t i = 0; host.start_waits && i < world.timeline.entries.size(); ++i)
       if (const auto& stopping = world.timeline.entries[i].stopping;
-          world.scenario().timeline[i].lasts &&
-          std::count(stopping.begin(), stopping.end(), std::pair{host.index, host.generation}) > 0)
+          world.scenario().timeline[i].lasts && std::ranges::contains(stopping, std::pair{host.index, host.generation}))
         note_kept_down(world, i, host.index, index);  // the `for` of that shutdown has waited for the exit
     lose_power(world, host);
   });
@@ -65,8 +64,8 @@ bool verbs::Shutdown::apply(World& world, std::size_t index) {
       host.start_waits = false;
     shut_down(world, host);
   });
-  return std::all_of(state.stopping.begin(), state.stopping.end(),
-                     [&](const auto& process) { return world.hosts[process.first].generation != process.second; });
+  return std::ranges::all_of(
+      state.stopping, [&](const auto& process) { return world.hosts[process.first].generation != process.second; });
 }
 
 bool verbs::Start::apply(World& world, std::size_t index) {

@@ -38,13 +38,12 @@ std::vector<std::size_t> affected_dirs(const World& world, const Host& host, con
 // The target `others` of a disk fault does not include dedicated controllers.
 bool affects_disk_of(const Entry& entry, const Host& host) {
   const auto is_others = [](const Target& target) { return target.kind == TargetKind::others; };
-  return host.role == Role::broker ||
-         (host.voter && std::none_of(entry.targets.begin(), entry.targets.end(), is_others));
+  return host.role == Role::broker || (host.voter && std::ranges::none_of(entry.targets, is_others));
 }
 
 void apply_disk_faults(World& world) {
   std::vector<DiskQueue> before;
-  for (const Host& host : world.hosts) before.insert(before.end(), host.disks.begin(), host.disks.end());
+  for (const Host& host : world.hosts) before.append_range(host.disks);
   for (Host& host : world.hosts)
     for (std::size_t dir = 0; (host.role == Role::broker || host.voter) && dir < host.disks.size(); ++dir) {
       host.disks[dir].slower = host.disks[dir].than = 1;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "core/base/has_element.hpp"
 #include "sim/run/host/member_work.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
@@ -61,7 +60,7 @@ void cut_way(World& world, EntryState& state, HostIndex from, HostIndex to) {
 void cut_from_all(World& world, bool except_clients, EntryState& state) {
   for (const HostIndex inside : state.hosts)
     for (const Host& other : world.hosts) {
-      if (has_element(state.hosts, other.index) || (except_clients && is_application(other))) continue;
+      if (std::ranges::contains(state.hosts, other.index) || (except_clients && is_application(other))) continue;
       cut_way(world, state, inside, other.index);
       cut_way(world, state, other.index, inside);
     }
@@ -91,8 +90,8 @@ bool wants(const verbs::MessageFault& fault, const EntryState& state, const Enve
   if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) return false;
   const HostIndex from = envelope.to_server ? on.client : on.server;
   const HostIndex to = envelope.to_server ? on.server : on.client;
-  return (fault.from.empty() || has_element(state.senders, from)) &&
-         (fault.to.empty() || has_element(state.receivers, to));
+  return (fault.from.empty() || std::ranges::contains(state.senders, from)) &&
+         (fault.to.empty() || std::ranges::contains(state.receivers, to));
 }
 
 bool has_answer(const Envelope& envelope) {
@@ -140,13 +139,14 @@ bool verbs::Partition::apply(World& world, std::size_t index) const {
   EntryState& state = world.timeline.entries[index];
   const std::vector<Machines> groups = resolve_lists(world, index, other_targets());
   const auto together = [&](HostIndex a, HostIndex b) {
-    return std::any_of(groups.begin(), groups.end(),
-                       [&](const Machines& side) { return has_element(side, a) && has_element(side, b); });
+    return std::any_of(groups.begin(), groups.end(), [&](const Machines& side) {
+      return std::ranges::contains(side, a) && std::ranges::contains(side, b);
+    });
   };
   Machines all;
   for (const Machines& side : groups)
     for (const HostIndex host : side)
-      if (!has_element(all, host)) all.push_back(host);
+      if (!std::ranges::contains(all, host)) all.push_back(host);
   state.hosts = all;
   for (const HostIndex a : all)
     for (const HostIndex b : all)
@@ -205,7 +205,7 @@ bool verbs::MessageFault::apply(World& world, std::size_t index) const {
   state.receivers = std::move(found.to);
   for (const Machines* machines : {&state.senders, &state.receivers})
     for (const HostIndex host : *machines)
-      if (!has_element(state.hosts, host)) state.hosts.push_back(host);
+      if (!std::ranges::contains(state.hosts, host)) state.hosts.push_back(host);
   if (!state.catching) ++world.timeline.catching;
   state.catching = true;
   return true;

@@ -1,6 +1,7 @@
 // The verbs for real applications.
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
+
 #include "sim/run/history/outside_history.hpp"
 #include "sim/run/host/outside_clients.hpp"
 #include "sim/run/world/view.hpp"
@@ -46,7 +47,8 @@ bool verbs::RemoveMembers::apply(World& world, std::size_t index) {
 bool verbs::Reject::apply(World& world, std::size_t index) const {
   EntryState& state = world.timeline.entries[index];
   for (const Host& host : world.hosts)
-    if (host.role == Role::outside && (from.empty() || has_element(from, host.name))) state.hosts.push_back(host.index);
+    if (host.role == Role::outside && (from.empty() || std::ranges::contains(from, host.name)))
+      state.hosts.push_back(host.index);
   state.rejections_left = count;
   return true;
 }

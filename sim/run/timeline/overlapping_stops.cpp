@@ -56,10 +56,9 @@ std::optional<std::size_t> pending_restart(const World& world, HostIndex host) {
   const auto is_of_host = [host](const auto& process) { return process.first == host; };
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const EntryState& state = world.timeline.entries[i];
-    const bool is_stopping =
-        world.phase == Phase::traffic && std::any_of(state.stopping.begin(), state.stopping.end(), is_of_host);
+    const bool is_stopping = world.phase == Phase::traffic && std::ranges::any_of(state.stopping, is_of_host);
     if (world.scenario().timeline[i].is<verbs::Restart>() &&
-        (is_stopping || std::count(state.to_start.begin(), state.to_start.end(), host) > 0))
+        (is_stopping || std::ranges::contains(state.to_start, host)))
       return i;
   }
   return std::nullopt;

@@ -1,9 +1,9 @@
 #include "sim/run/timeline/throttle_requests.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
-#include "core/base/has_element.hpp"
 #include "core/base/id_map.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/topic_settings.hpp"
@@ -30,7 +30,7 @@ Request set_throttled_rates(BrokerId broker, std::int64_t rate) {
 // The existing replicas are throttled as leaders, and the new ones as followers.
 std::vector<Request> throttle_requests(const MetadataImage& image, const AlterPartitionReassignmentsRequest& move,
                                        std::int64_t rate) {
-  const std::set<TopicPartition> named{move.partitions.begin(), move.partitions.end()};
+  const std::set<TopicPartition> named{std::from_range, move.partitions};
   IdMap<TopicId, TopicConfig> topics;
   std::set<BrokerId> brokers;
   for (const auto& [tp, partition] : image.partitions) {
@@ -38,10 +38,10 @@ std::vector<Request> throttle_requests(const MetadataImage& image, const AlterPa
     if (!proposed && partition.adding.empty() && partition.removing.empty()) continue;
     std::vector<BrokerId>& sources = topics[tp.topic].leader_throttled.brokers[tp.partition];
     for (const BrokerId replica : partition.replicas)
-      if (!has_element(partition.adding, replica)) sources.push_back(replica);
-    brokers.insert(sources.begin(), sources.end());
+      if (!std::ranges::contains(partition.adding, replica)) sources.push_back(replica);
+    brokers.insert_range(sources);
     for (const BrokerId replica : proposed ? move.replicas : partition.adding) {
-      if (has_element(sources, replica)) continue;
+      if (std::ranges::contains(sources, replica)) continue;
       topics[tp.topic].follower_throttled.brokers[tp.partition].push_back(replica);
       brokers.insert(replica);
     }
@@ -64,7 +64,7 @@ std::vector<Request> unthrottle_requests(const MetadataImage& image, const Alter
 }
 
 bool is_throttled(const MetadataImage& image, const AlterPartitionReassignmentsRequest& move) {
-  return std::any_of(move.partitions.begin(), move.partitions.end(), [&image](TopicPartition tp) {
+  return std::ranges::any_of(move.partitions, [&image](TopicPartition tp) {
     const auto topic = image.topics.find(tp.topic);
     return topic != image.topics.end() && !topic->second.leader_throttled.empty();
   });

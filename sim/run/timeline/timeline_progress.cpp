@@ -51,7 +51,7 @@ bool disturbs_clients(const World& world, std::size_t index) {
   const auto* rate = entry.get_if<verbs::Rate>();
   if (rate == nullptr) return entry.verb().fault || entry.is<verbs::Quota, verbs::Leave, verbs::Pause>();
   const std::vector<HostIndex>& hosts = world.timeline.entries[index].hosts;
-  return std::any_of(hosts.begin(), hosts.end(), [&](HostIndex host) {
+  return std::ranges::any_of(hosts, [&](HostIndex host) {
     const ProducerDriver* driver = View{world}.producer_driver(host);
     return driver != nullptr && highest_rate(rate->to) > highest_rate(world.scenario().producers[driver->spec].rate);
   });

@@ -38,8 +38,8 @@ constexpr std::array<VerbAction, sizeof...(Verbs)> verb_actions(VerbList<Verbs..
 constexpr auto kVerbActions = verb_actions(kAllVerbs);
 
 const VerbAction& action_of(const Entry& entry) {
-  const auto found = std::find_if(kVerbActions.begin(), kVerbActions.end(),
-                                  [&entry](const VerbAction& row) { return *row.verb == entry.verb(); });
+  const auto found =
+      std::ranges::find_if(kVerbActions, [&entry](const VerbAction& row) { return *row.verb == entry.verb(); });
   INVARIANT(found != kVerbActions.end(), "every verb is in kAllVerbs");
   return *found;
 }

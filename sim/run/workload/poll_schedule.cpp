@@ -74,8 +74,8 @@ bool members_overlap(World& world, std::size_t group) {
   if (world.plan->splits_keys) return true;
   std::erase_if(world.overtaken_members,
                 [&](HostIndex member) { return consumer_driver(world, member)->to_process.empty(); });
-  return std::any_of(world.overtaken_members.begin(), world.overtaken_members.end(),
-                     [&](HostIndex member) { return consumer_driver(world, member)->group == group; });
+  return std::ranges::any_of(world.overtaken_members,
+                             [&](HostIndex member) { return consumer_driver(world, member)->group == group; });
 }
 
 }  // namespace
@@ -88,8 +88,7 @@ void before_delivery(World& world, ConsumerDriver& driver, const PollReturned& p
     const auto known = partitions.find(tp);
     if (known == partitions.end() || known->second.delivered == 0) continue;
     const HostIndex previous = known->second.last_member;
-    if (previous != driver.host && std::find(overtaken.begin(), overtaken.end(), previous) == overtaken.end())
-      overtaken.push_back(previous);
+    if (previous != driver.host && !std::ranges::contains(overtaken, previous)) overtaken.push_back(previous);
   }
 }
 

@@ -47,8 +47,8 @@ TopicId next_topic(const World& world, const FailureSpec& failure, TopicId from)
   const View view{world};
   if (failure.then == OnRecordFailure::retry_topics) {
     const std::string& name = world.plan->names->topic(from);
-    const auto at = std::find_if(failure.retry_topics.begin(), failure.retry_topics.end(),
-                                 [&](const RetryTopic& retry_topic) { return retry_topic.topic == name; });
+    const auto at = std::ranges::find_if(failure.retry_topics,
+                                         [&](const RetryTopic& retry_topic) { return retry_topic.topic == name; });
     const auto next = at == failure.retry_topics.end() ? failure.retry_topics.begin() : std::next(at);
     if (next != failure.retry_topics.end()) return view.topic(next->topic);
   }

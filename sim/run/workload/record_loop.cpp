@@ -1,6 +1,7 @@
 // The poll loop of an application that tracks each record: it queues records for threads, pauses partitions and
 // commits.
 #include <algorithm>
+#include <ranges>
 
 #include "core/base/id_map.hpp"
 #include "core/base/stable_order.hpp"
@@ -109,7 +110,7 @@ void seek_own_offsets(World& world, const ConsumerDriver& driver) {
 
 void end_record_work(World& world, Host& host, ConsumerDriver& driver) {
   const RecordWork work = std::exchange(driver.work, {});
-  std::vector<UnprocessedRecord> held(work.waiting.begin(), work.waiting.end());
+  std::vector<UnprocessedRecord> held(std::from_range, work.waiting);
   for (const WorkerThread& thread : work.threads)
     for (const UnprocessedRecord& record : thread.queue) held.push_back(record);
   stable_order(held, [](const UnprocessedRecord& a, const UnprocessedRecord& b) { return a.offset < b.offset; });
@@ -173,7 +174,7 @@ void enqueue_polled(World& world, ConsumerDriver& driver, const PollReturned& po
   }
   if (!polled.records.empty()) work.poll_overhead = drawn_time(driver, driver.process_poll);
   const bool uncommitted =
-      commits_processed_offsets(driver) && std::any_of(work.open.begin(), work.open.end(), [&](const auto& partition) {
+      commits_processed_offsets(driver) && std::ranges::any_of(work.open, [&](const auto& partition) {
         return offset_to_commit(driver, partition.second) >= 0;
       });
   work.pipeline.idle = polled.records.empty();
@@ -275,7 +276,7 @@ bool commit_processed(World& world, ConsumerDriver& driver, bool wait) {
     if (next < 0) continue;
     records.committed = next;
     records.own_commit = -1;
-    if (std::find(owned.begin(), owned.end(), tp) != owned.end())  // only the owner commits a partition
+    if (std::ranges::contains(owned, tp))  // only the owner commits a partition
       offsets.push_back({tp, Offset{records.committed}, records.epoch});
   }
   if (offsets.empty()) return false;

@@ -42,7 +42,7 @@ int version_for(const World& world, HostIndex host, TopicId topic) {
 void record_schema_event(World& world, SchemaEvent event) {
   std::vector<SchemaEvent>& events = world.registry->events;
   std::vector<std::size_t>& own = schema_process(world, event.host).events;
-  auto series = std::find_if(own.begin(), own.end(), [&](std::size_t index) {
+  auto series = std::ranges::find_if(own, [&](std::size_t index) {
     const SchemaEvent& known = events[index];
     return known.kind == event.kind && known.partition.topic == event.partition.topic &&
            known.version == event.version && known.other == event.other && known.timed_out == event.timed_out;
@@ -105,7 +105,7 @@ bool end_failed_lookup(World& world, SchemaEvent event) {
 // Registers the version unless it is registered already. Returns false if the registry rejects it (HTTP 409).
 bool register_schema(World& world, SchemaEvent event) {
   std::vector<int>& versions = world.registry->subjects.at(event.partition.topic);
-  if (std::find(versions.begin(), versions.end(), event.version) != versions.end()) return true;
+  if (std::ranges::contains(versions, event.version)) return true;
   const std::string& mode = world.scenario().registry.compatibility;
   const std::vector<SchemaChange>& changes = schema_changes(world, event.partition.topic);
   for (auto known = versions.rbegin(); known != versions.rend() && event.breaking == 0; ++known) {

@@ -180,8 +180,8 @@ std::int64_t deliver_from(World& world, HostIndex member, const std::string& gro
   const std::vector<TargetRun>& runs = (remote ? logs.remote : logs.local).runs;
   std::int64_t& next = remote ? resumed.remote_next : resumed.local_next;
   const std::int64_t start = next;
-  auto run = std::partition_point(runs.begin(), runs.end(),
-                                  [start](const TargetRun& copied) { return copied.offset + copied.count <= start; });
+  auto run = std::ranges::partition_point(
+      runs, [start](const TargetRun& copied) { return copied.offset + copied.count <= start; });
   for (; run != runs.end() && next - start < room; ++run) {
     const auto passed = static_cast<std::int32_t>(next - run->offset);
     const auto count = static_cast<std::int32_t>(std::min<std::int64_t>(run->count - passed, room - (next - start)));
@@ -227,7 +227,7 @@ void consume_locally(World& world, MovedClient& client, const GroupSpec& group) 
   // A poll takes no time. It comes after the instant at which the lag rose, so that the lag has that value at some
   // time.
   const auto is_new = [&](const TargetLog& log) { return !log.runs.empty() && log.runs.back().written == world.now(); };
-  if (std::any_of(client.partitions.begin(), client.partitions.end(), [&](const auto& partition) {
+  if (std::ranges::any_of(client.partitions, [&](const auto& partition) {
         const MirroredPartition& logs = world.mirror->partitions.at(partition.first);
         return client.resumed == world.now() || is_new(logs.remote) || is_new(logs.local);
       })) {
@@ -268,7 +268,7 @@ bool stays_behind(const World& world, const ConsumerDriver& member) {
   if (host.state != ProcessState::down) return false;
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
     if (const std::vector<HostIndex>& hosts = world.timeline.entries[i].hosts;
-        world.scenario().timeline[i].is<verbs::Leave>() && std::count(hosts.begin(), hosts.end(), host.index) > 0)
+        world.scenario().timeline[i].is<verbs::Leave>() && std::ranges::contains(hosts, host.index))
       return true;
   return member.joins_later && host.generation == 0;
 }

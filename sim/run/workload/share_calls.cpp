@@ -70,8 +70,7 @@ std::vector<PolledRecords> selected_records(World& world, const ConsumerDriver& 
       if (const PolledRecords record = clipped(range, Offset{offset}, Offset{offset} + 1);
           record.count > 0 && is_its_partition(named))
         selected.push_back(record);
-    if (call.offsets.empty() &&
-        (call.partitions.empty() || std::any_of(call.partitions.begin(), call.partitions.end(), is_its_partition)))
+    if (call.offsets.empty() && (call.partitions.empty() || std::ranges::any_of(call.partitions, is_its_partition)))
       selected.push_back(range);
   }
   return selected;

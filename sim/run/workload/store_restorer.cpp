@@ -18,8 +18,8 @@ constexpr Duration kEndOffsetCheck = 5ms;  // poll() does not return when a look
 
 StoreInstance& restored_by(World& world, const Host& host) {
   auto& instances = world.state_stores->instances;
-  const auto found = std::find_if(instances.begin(), instances.end(),
-                                  [&host](const auto& instance) { return instance.second.restorer == host.index; });
+  const auto found =
+      std::ranges::find_if(instances, [&host](const auto& instance) { return instance.second.restorer == host.index; });
   INVARIANT(found != instances.end(), "a restore consumer belongs to an instance");
   return found->second;
 }
@@ -79,8 +79,7 @@ void follow_task(World& world, core::Consumer& consumer, Turn& turn, TopicPartit
 
 // Standby tasks wait while any active task restores, so that they do not slow the restore down.
 void pause_changelogs(core::Consumer& consumer, const StoreInstance& instance) {
-  const bool restoring =
-      std::any_of(instance.tasks.begin(), instance.tasks.end(), [](const StoreTask& task) { return task.restores(); });
+  const bool restoring = std::ranges::any_of(instance.tasks, [](const StoreTask& task) { return task.restores(); });
   const StoreTask::Phase reading = restoring ? StoreTask::Phase::restoring : StoreTask::Phase::standby;
   TopicPartition tp{instance.changelog, 0};
   for (const StoreTask& task : instance.tasks) {

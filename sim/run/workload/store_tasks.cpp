@@ -110,8 +110,8 @@ class TaskManager {
   static void write_checkpoint(StoreTask& of) { of.checkpoint = of.store; }
 
   bool has_unacknowledged(std::int32_t partition) const {
-    return std::any_of(instance_.unacknowledged.begin(), instance_.unacknowledged.end(),
-                       [partition](const auto& sent) { return sent.second == partition; });
+    return std::ranges::any_of(instance_.unacknowledged,
+                               [partition](const auto& sent) { return sent.second == partition; });
   }
 
   void enter(std::int32_t partition, TaskPhase phase) {

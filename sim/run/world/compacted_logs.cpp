@@ -14,8 +14,7 @@ bool same_origin(const Batch& a, const Batch& b) {
 
 std::pair<const Batch*, const Batch*> first_conflict(const core::Log& a, const core::Log& b, Offset from) {
   const auto first_of = [from](const core::Log& log) {
-    return std::lower_bound(log.batches().begin(), log.batches().end(), from,
-                            [](const Batch& batch, Offset offset) { return batch.next_offset() <= offset; });
+    return std::ranges::upper_bound(log.batches(), from, {}, &Batch::next_offset);
   };
   auto in_a = first_of(a), in_b = first_of(b);
   while (in_a != a.batches().end() && in_b != b.batches().end()) {

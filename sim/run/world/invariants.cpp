@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/world/compacted_logs.hpp"
@@ -98,7 +97,7 @@ void Invariants::committed_on(const World& world, TopicPartition tp, const Parti
   const bool knows = truly == nullptr || &isr == &truly->isr;  // the controller's own members are replicas: LeaderInIsr
   for (const BrokerId member : isr) {
     // It left with a reassignment, of which this leader has not heard.
-    if (!knows && !has_element(truly->replicas, member)) continue;
+    if (!knows && !std::ranges::contains(truly->replicas, member)) continue;
     const core::Log* log = view.log(tp, member);
     if (log == nullptr || !holds_record(*log, last.offset, last.epoch))
       unsafe(world, tp,
@@ -153,13 +152,14 @@ void Invariants::on(const World& world, HostIndex, const PartitionChanged& note)
   const PartitionRegistration& before = note.before;
   const PartitionRegistration& after = note.after;
   const TopicPartition tp = note.partition;
-  if (after.leader.known() && !has_element(after.isr, after.leader))
+  if (after.leader.known() && !std::ranges::contains(after.isr, after.leader))
     breach(world, tp, "LeaderInIsr: the controller's leader is not in sync");
   for (const BrokerId member : after.isr)
-    if (!has_element(after.replicas, member)) breach(world, tp, "LeaderInIsr: the ISR is a set of replicas");
+    if (!std::ranges::contains(after.replicas, member)) breach(world, tp, "LeaderInIsr: the ISR is a set of replicas");
   // The ELR may name one that is no replica any more: a move that leaves fewer than the minimum puts it there.
   for (const BrokerId member : after.elr)
-    if (has_element(after.isr, member)) breach(world, tp, "LeaderInIsr: a replica is both in sync and merely eligible");
+    if (std::ranges::contains(after.isr, member))
+      breach(world, tp, "LeaderInIsr: a replica is both in sync and merely eligible");
   if (before.replicas.empty()) return;  // a new partition
   if (after.leader_epoch < before.leader_epoch) breach(world, tp, "OneLeader: a leader epoch went back");
   const bool made_now = before.replicas.empty();
@@ -196,12 +196,13 @@ void Invariants::on(const World& world, HostIndex who, const LogTruncated& note)
   const BrokerId self{world.hosts[who].node};
   const PartitionRegistration* truly = View{world}.metadata().partition(tp);
   if (truly == nullptr || is_excused(tp)) return;
-  if (const auto committed = committed_.find(tp); committed != committed_.end() && has_element(truly->isr, self))
+  if (const auto committed = committed_.find(tp);
+      committed != committed_.end() && std::ranges::contains(truly->isr, self))
     committed_on(world, tp, truly, {self}, committed->second, "StrongIsr");
   const View view{world};
   for (const BrokerId other : truly->replicas) {
     const core::Partition* leader = other == self ? nullptr : view.replica(tp, other);
-    if (leader == nullptr || !leader->is_leader() || !has_element(leader->isr(), self)) continue;
+    if (leader == nullptr || !leader->is_leader() || !std::ranges::contains(leader->isr(), self)) continue;
     const Offset hw = leader->high_watermark();
     if (hw <= leader->log().log_start()) continue;
     committed_on(world, tp, truly, {self}, {hw - 1, leader->log().epochs().epoch_at(hw - 1).value_or(LeaderEpoch{})},

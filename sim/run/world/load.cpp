@@ -55,11 +55,11 @@ std::vector<Saturation> bottleneck_of(const View& view) {
     if (period.time >= kShortest && 2 * period.bytes > view.load().bytes) found.push_back(period);
   if (found.empty()) return found;
   // Of two saturated resources, the one with more busy time sets the pace.
-  const Resource busiest = std::max_element(found.begin(), found.end(), [](const Saturation& a, const Saturation& b) {
+  const Resource busiest = std::ranges::max_element(found, [](const Saturation& a, const Saturation& b) {
                              return a.busy < b.busy;
                            })->resource;
   std::erase_if(found, [&](const Saturation& period) { return period.resource != busiest; });
-  std::sort(found.begin(), found.end(), [](const Saturation& a, const Saturation& b) { return a.host < b.host; });
+  std::ranges::sort(found, [](const Saturation& a, const Saturation& b) { return a.host < b.host; });
   return found;
 }
 

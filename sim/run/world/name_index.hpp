@@ -17,18 +17,17 @@ class NamePositions {
   NamePositions() = default;
   explicit NamePositions(const std::vector<std::string>& names) {
     for (std::size_t i = 0; i < names.size(); ++i) sorted_.emplace_back(names[i], i);
-    std::sort(sorted_.begin(), sorted_.end());
+    std::ranges::sort(sorted_);
   }
 
   void add(const std::string& name, std::size_t position) {
     const std::pair entry{name, position};
-    sorted_.insert(std::upper_bound(sorted_.begin(), sorted_.end(), entry), entry);
+    sorted_.insert(std::ranges::upper_bound(sorted_, entry), entry);
   }
 
   /// The first position of the name.
   std::optional<std::size_t> find(std::string_view name) const {
-    const auto found =
-        std::partition_point(sorted_.begin(), sorted_.end(), [name](const auto& entry) { return entry.first < name; });
+    const auto found = std::ranges::partition_point(sorted_, [name](const auto& entry) { return entry.first < name; });
     return found == sorted_.end() || found->first != name ? std::nullopt : std::optional{found->second};
   }
 

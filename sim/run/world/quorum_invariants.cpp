@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "core/base/invariant.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
@@ -12,7 +14,7 @@ namespace kafkasim::sim {
 namespace {
 
 [[noreturn, gnu::cold]] void quorum_breach(const std::string& rule, BrokerId voter, const char* what) {
-  fail_invariant("the metadata log", rule + ": controller " + std::to_string(voter.value()) + " " + what, __FILE__,
+  fail_invariant("the metadata log", fmt::format("{}: controller {} {}", rule, voter.value(), what), __FILE__,
                  __LINE__);
 }
 
@@ -21,8 +23,8 @@ bool has_position(const Host& host, LogPosition position) {
   if (position.epoch == 0) return true;
   if (const core::Controller* controller = host.controller()) {
     const std::vector<LogPosition> epochs = controller->status().epochs;
-    return std::any_of(epochs.begin(), epochs.end(),
-                       [position](LogPosition last) { return last.epoch == position.epoch && last >= position; });
+    return std::ranges::any_of(
+        epochs, [position](LogPosition last) { return last.epoch == position.epoch && last >= position; });
   }
   if (!host.metadata || !host.metadata->voter.snapshot) return false;
   const core::VoterDisk& disk = host.metadata->voter;
@@ -34,9 +36,8 @@ bool has_position(const Host& host, LogPosition position) {
 // `absent` does not count, if it is known.
 bool is_on_majority(const World& world, LogPosition position, BrokerId absent) {
   const std::vector<const Host*> voters = View{world}.voters();
-  const auto holders = std::count_if(voters.begin(), voters.end(), [&](const Host* host) {
-    return host->node != absent && has_position(*host, position);
-  });
+  const auto holders = std::ranges::count_if(
+      voters, [&](const Host* host) { return host->node != absent && has_position(*host, position); });
   return 2 * holders > std::ssize(voters);
 }
 
@@ -81,9 +82,8 @@ bool QuorumInvariants::may_lose_log(const World& world, BrokerId voter) const {
   const View view{world};
   const std::vector<const Host*> voters = view.voters();
   // An erased disk keeps the metadata of time 0, but that copy counts only after the voter has found a leader again.
-  const auto holders = std::count_if(voters.begin(), voters.end(), [voter](const Host* other) {
-    return other->node != voter && voter_state(*other).first.leader.known();
-  });
+  const auto holders = std::ranges::count_if(
+      voters, [voter](const Host* other) { return other->node != voter && voter_state(*other).first.leader.known(); });
   if (committed_.epoch == 0 && 2 * holders <= std::ssize(voters)) return false;
   const auto [election, log_end] = voter_state(*view.node_host(voter));
   // The voter could vote again in an epoch that has no committed record yet, or follow a leader of an older one.

@@ -9,8 +9,7 @@ namespace kafkasim::sim {
 
 void create_security_state(World& world) {
   const std::vector<Entry>& timeline = world.scenario().timeline;
-  if (std::any_of(timeline.begin(), timeline.end(),
-                  [](const Entry& entry) { return entry.is<verbs::Acl, verbs::Expire>(); }))
+  if (std::ranges::any_of(timeline, [](const Entry& entry) { return entry.is<verbs::Acl, verbs::Expire>(); }))
     security_state(world);
 }
 

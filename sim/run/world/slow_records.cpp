@@ -15,9 +15,8 @@ std::uint64_t word_of(const World& world, const RecordIdentity& record, const st
 }
 
 bool is_listed(const World& world, const RecordSelection& selection, const RecordIdentity& record) {
-  if (record.key && std::find(selection.keys.begin(), selection.keys.end(), *record.key) != selection.keys.end())
-    return true;
-  return std::any_of(selection.places.begin(), selection.places.end(), [&](const RecordPosition& listed) {
+  if (record.key && std::ranges::contains(selection.keys, *record.key)) return true;
+  return std::ranges::any_of(selection.places, [&](const RecordPosition& listed) {
     return listed.offset == record.offset.value() && listed.partition == record.partition.partition &&
            listed.topic == world.plan->names->topic(record.partition.topic);
   });

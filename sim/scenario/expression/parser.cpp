@@ -2,7 +2,6 @@
 #include <array>
 #include <string_view>
 
-#include "core/base/has_element.hpp"
 #include "sim/scenario/expression/expression.hpp"
 #include "sim/scenario/expression/expression_hints.hpp"
 #include "sim/scenario/expression/lexer.hpp"
@@ -154,7 +153,7 @@ class Parser {
   }
 
   static bool is_function(std::string_view word) {
-    return has_element(kOverSide, word) || has_element(kOverCondition, word);
+    return std::ranges::contains(kOverSide, word) || std::ranges::contains(kOverCondition, word);
   }
 
   Expression list(std::size_t column) {
@@ -173,7 +172,7 @@ class Parser {
     made.kind = Expression::Kind::function;
     made.text = called.text;
     made.column = called.column;
-    if (has_element(kOverSide, called.text)) {
+    if (std::ranges::contains(kOverSide, called.text)) {
       made.children.push_back(side());
     } else {
       if (called.text == "elapsed") {
@@ -230,7 +229,7 @@ class Parser {
 
   std::string entry_id() {
     // An entry may be called `before`: with another word behind it it is none.
-    const bool scope_word = has_element(kScopeWords, peek().text) && peek(1).kind == Token::Kind::word;
+    const bool scope_word = std::ranges::contains(kScopeWords, peek().text) && peek(1).kind == Token::Kind::word;
     if (peek().kind != Token::Kind::word || (scope_word && peek(1).text != "to"))
       fail("the id of a timeline entry is missing");
     return take().text;

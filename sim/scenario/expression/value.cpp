@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -177,9 +178,9 @@ std::string to_text(const Value& value) {
     case Value::Kind::set:
       break;
   }
-  std::string text = "[";
-  for (std::size_t i = 0; i < value.items.size(); ++i) text += (i > 0 ? ", " : "") + to_text(value.items[i]);
-  return text + "]";
+  std::vector<std::string> texts;
+  for (const Value& item : value.items) texts.push_back(to_text(item));
+  return "[" + joined(texts, ", ") + "]";
 }
 
 }  // namespace kafkasim::sim

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/imported_nodes.hpp"
 
@@ -62,8 +64,8 @@ void make_writable(ImportedTopic& topic, ImportedConfig& imported, const Cluster
   const int min_isr = default_min_isr(plan), brokers = broker_count(plan);
   if (min_isr <= replicas_of(topic, plan)) return;
   topic.replicas = std::to_string(std::min(min_isr + 1, brokers));
-  const std::string assumption = std::string{"The brokers' "} + kMinIsr + " is " + std::to_string(min_isr) +
-                                 ", so the topic " + topic.name + " is assumed to have ";
+  const std::string assumption =
+      fmt::format("{}{} is {}, so the topic {} is assumed to have ", "The brokers' ", kMinIsr, min_isr, topic.name);
   if (min_isr <= brokers) return imported.remark(assumption + topic.replicas + " replicas instead of the default.");
   topic.config[kMinIsr] = topic.replicas;
   imported.remark(assumption + "a lower value. The cluster has only " + with_count(brokers, "broker") + ".");

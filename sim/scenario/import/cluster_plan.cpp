@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "core/base/lookup.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/common/util/strings.hpp"
@@ -42,7 +44,7 @@ class ClusterPlanner {
 
   ClusterPlan plan() {
     for (const ImportedNode& node : imported_.nodes) add(node);
-    std::stable_partition(plan_.brokers.begin(), plan_.brokers.end(), [](const auto& it) { return it.combined; });
+    std::ranges::stable_partition(plan_.brokers, [](const auto& it) { return it.combined; });
     if (plan_.brokers.size() > kMostBrokers) {
       imported_.remark("The files describe more than 100 brokers. The scenario has 100.");
       plan_.brokers.resize(kMostBrokers);
@@ -51,7 +53,7 @@ class ClusterPlanner {
     if (controller_config_) take_controller_settings();
     for (const auto& [name, value] : imported_.cluster_settings) plan_.config[name] = value;
     // The defaults of a scenario differ from Kafka's.
-    if (std::any_of(imported_.nodes.begin(), imported_.nodes.end(), [](const auto& it) { return !it.is_excerpt; }))
+    if (std::ranges::any_of(imported_.nodes, [](const auto& it) { return !it.is_excerpt; }))
       for (const char* name : kTopicDefaults) plan_.config.try_emplace(name, "1");
     const bool is_complete = describes_every_broker();
     add_known_brokers(is_complete);
@@ -129,7 +131,7 @@ class ClusterPlanner {
       if (raw == nullptr || raw->written.empty() || is_topic_default || is_decided_by_controller(name)) continue;
       if (name.starts_with("controller.") || name.starts_with("metadata."))
         controller_only_[name] = value;
-      else if (std::none_of(imported_.nodes.begin(), imported_.nodes.end(), [&](const ImportedNode& other) {
+      else if (std::ranges::none_of(imported_.nodes, [&](const ImportedNode& other) {
                  return is_broker(other) && raw_value(other, raw->name) == raw_value(node, raw->name);
                }))
         imported_.omit(raw->written, "", OmissionKind::controller);
@@ -152,8 +154,9 @@ class ClusterPlanner {
       if (!first.empty()) plan_.config[name] = first;
     }
     for (const auto& setting : ImportedSettings{plan_.brokers.front().config}) {
-      if (std::any_of(plan_.brokers.begin(), plan_.brokers.end(),
-                      [&](const auto& broker) { return value_in(broker.config, setting.first) != setting.second; }))
+      if (std::ranges::any_of(plan_.brokers, [&](const auto& broker) {
+            return value_in(broker.config, setting.first) != setting.second;
+          }))
         continue;
       plan_.config.insert(setting);
       for (PlannedBroker& broker : plan_.brokers) broker.config.erase(setting.first);
@@ -184,16 +187,16 @@ class ClusterPlanner {
         plan_.config.try_emplace(name, value);
       if (value == std::to_string(number(name, 1))) continue;
       plan_.creation_defaults[name] = value;
-      imported_.remark(std::string{"The brokers' "} + name + " applies only to automatically created topics. The " +
-                       "controller's value, " + value + ", applies to the others.");
+      imported_.remark(fmt::format(
+          "{}{} applies only to automatically created topics. The controller's value, {}, applies to the others.",
+          "The brokers' ", name, value));
     }
   }
 
   // A deployment has all brokers. The file of a single broker may stand for a larger cluster.
   bool describes_every_broker() const {
     if (plan_.brokers.empty()) return false;
-    if (std::none_of(imported_.nodes.begin(), imported_.nodes.end(), [](const auto& it) { return it.is_sample; }))
-      return true;
+    if (std::ranges::none_of(imported_.nodes, [](const auto& it) { return it.is_sample; })) return true;
     const int quorum = std::max(voters_, quorum_servers_);
     if (combined_ > 0 && quorum > 0) return combined_ + dedicated_ >= quorum;
     return brokers() > 1;
@@ -203,12 +206,10 @@ class ClusterPlanner {
   void add_known_brokers(bool is_complete) {
     if (imported_.broker_ids.empty()) return;
     const auto with_id = [this](const std::string& id) {
-      return std::find_if(plan_.brokers.begin(), plan_.brokers.end(),
-                          [&id](const auto& it) { return it.real_id == id; });
+      return std::ranges::find_if(plan_.brokers, [&id](const auto& it) { return it.real_id == id; });
     };
-    const bool is_deployment =
-        is_complete && std::ssize(imported_.broker_ids) <= brokers() &&
-        std::none_of(imported_.nodes.begin(), imported_.nodes.end(), [](const auto& it) { return it.is_sample; });
+    const bool is_deployment = is_complete && std::ssize(imported_.broker_ids) <= brokers() &&
+                               std::ranges::none_of(imported_.nodes, [](const auto& it) { return it.is_sample; });
     const int described = brokers();
     for (const int id : imported_.broker_ids)
       if (with_id(std::to_string(id)) != plan_.brokers.end())
@@ -233,9 +234,10 @@ class ClusterPlanner {
   void add_brokers() {
     const int described = brokers();
     // The partitions of a running cluster show its size better than the default of an internal topic does.
-    const bool is_observed = imported_.nodes.empty() && described > 0 &&
-                             std::any_of(imported_.topics.begin(), imported_.topics.end(),
-                                         [&](const auto& topic) { return std::ssize(topic.assignment) > described; });
+    const bool is_observed =
+        imported_.nodes.empty() && described > 0 && std::ranges::any_of(imported_.topics, [&](const auto& topic) {
+          return std::ssize(topic.assignment) > described;
+        });
     int needed = std::max({described, number("offsets.topic.replication.factor", is_observed ? 1 : kInternalReplicas),
                            number("default.replication.factor", 1), number("min.insync.replicas", 1)});
     for (const ImportedTopic& topic : imported_.topics) {
@@ -251,9 +253,10 @@ class ClusterPlanner {
     if (described == 0)
       imported_.remark("The files describe no broker, so the scenario has " + std::to_string(brokers()) + ".");
     else if (described < brokers())
-      imported_.remark("The files describe " + with_count(described, "broker") +
-                       ", but the replication factors or the " + "voters need " + std::to_string(brokers()) +
-                       ". The other brokers are assumed to have the same configuration.");
+      imported_.remark(
+          fmt::format("The files describe {}, but the replication factors or the voters need {}. The other brokers are "
+                      "assumed to have the same configuration.",
+                      with_count(described, "broker"), brokers()));
   }
 
   void count_controllers() {
@@ -265,9 +268,10 @@ class ClusterPlanner {
     if (described == 0 && std::max(voters_, quorum_servers_) > 0)
       imported_.remark("The files describe no controller. The controllers are assumed to have the brokers' settings.");
     if (described > 0 && described < count)
-      imported_.remark("The quorum has " + with_count(count, "controller") + ", but the files describe " +
-                       std::to_string(described) + ". The others are assumed to run elsewhere." +
-                       (described * 2 <= count ? " Without them, the real cluster has no active controller." : ""));
+      imported_.remark(
+          fmt::format("The quorum has {}, but the files describe {}. The others are assumed to run elsewhere.{}",
+                      with_count(count, "controller"), described,
+                      described * 2 <= count ? " Without them, the real cluster has no active controller." : ""));
     if (described > count) imported_.remark("The scenario has only the controllers that are voters.");
     if (plan_.combined && count > combined_) plan_.combined = false;
     if (combined_ > 0 && !plan_.combined)
@@ -279,7 +283,7 @@ class ClusterPlanner {
 
   // Whether a broker has the setting without a usable value. Kafka's default does not apply then.
   bool has_unknown_value(const char* name) const {
-    return std::any_of(imported_.nodes.begin(), imported_.nodes.end(), [&](const ImportedNode& node) {
+    return std::ranges::any_of(imported_.nodes, [&](const ImportedNode& node) {
       return is_broker(node) && find_raw(node, name) != nullptr && parse_count(raw_value(node, name)) == 0;
     });
   }
@@ -293,8 +297,8 @@ class ClusterPlanner {
           plan_.config.try_emplace(name, find_setting(Section::broker, name)->fallback);
     const auto warn = [&](const char* name, const char* result) {
       if (number(name, 1) > brokers())
-        imported_.remark(std::string{name} + " is " + value_in(plan_.config, name) + ", but the cluster has " +
-                         with_count(brokers(), "broker") + ". " + result);
+        imported_.remark(fmt::format("{} is {}, but the cluster has {}. {}", name, value_in(plan_.config, name),
+                                     with_count(brokers(), "broker"), result));
     };
     if (imported_.release.number >= Release{0, 11})  // KIP-115
       warn("offsets.topic.replication.factor", "No consumer group can form or commit offsets.");
@@ -303,8 +307,8 @@ class ClusterPlanner {
   }
 
   void check_racks() {
-    const auto with_rack = std::count_if(plan_.brokers.begin(), plan_.brokers.end(),
-                                         [](const PlannedBroker& broker) { return !broker.rack.empty(); });
+    const auto with_rack =
+        std::ranges::count_if(plan_.brokers, [](const PlannedBroker& broker) { return !broker.rack.empty(); });
     if (with_rack == 0 || with_rack == brokers()) return;
     imported_.place.clear();
     for (const ImportedNode& node : imported_.nodes)
@@ -327,7 +331,7 @@ ClusterPlan plan_cluster(ImportedConfig& imported) { return ClusterPlanner{impor
 std::string value_in(const ImportedSettings& settings, const std::string& name) { return value_or(settings, name, ""); }
 
 std::string with_count(int count, const std::string& noun) {
-  return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
 }  // namespace kafkasim::sim

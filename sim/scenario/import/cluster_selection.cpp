@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
@@ -24,7 +26,7 @@ std::string address_in(std::string_view item) {
 std::string host_in(const std::string& address) { return address.substr(0, address.rfind(':')); }
 
 bool overlap(const Addresses& left, const Addresses& right) {
-  return std::any_of(left.begin(), left.end(), [&](const std::string& item) { return right.contains(item); });
+  return std::ranges::any_of(left, [&](const std::string& item) { return right.contains(item); });
 }
 
 // What identifies the cluster of one node or of several nodes.
@@ -60,7 +62,7 @@ ClusterIdentity cluster_identity(const ImportedNode& node) {
   const std::size_t slash = std::min(connect.find('/'), connect.size());
   const std::string chroot = connect.substr(slash) == "/" ? "" : connect.substr(slash);
   for (const std::string& server : list_items(connect.substr(0, slash)))
-    identity.zookeeper.insert(address_in(server) + (server.find(':') == std::string::npos ? ":2181" : "") + chroot);
+    identity.zookeeper.insert(address_in(server) + (!server.contains(':') ? ":2181" : "") + chroot);
   return identity;
 }
 
@@ -88,7 +90,7 @@ void absorb(ClusterIdentity& cluster, const ClusterIdentity& node) {
   cluster.kraft = cluster.kraft || node.kraft;
   for (const auto part :
        {&ClusterIdentity::quorum, &ClusterIdentity::zookeeper, &ClusterIdentity::node_ids, &ClusterIdentity::addresses})
-    (cluster.*part).insert((node.*part).begin(), (node.*part).end());
+    (cluster.*part).insert_range((node.*part));
   cluster.members.push_back(node.members.front());
 }
 
@@ -146,17 +148,19 @@ class ClusterSelection {
     const std::string& wanted = imported_.options.cluster;
     if (wanted.empty() && clusters_.size() <= 1) return;
     const auto has_member = [&](const ClusterIdentity& cluster) {
-      return std::any_of(cluster.members.begin(), cluster.members.end(),
-                         [&](const std::string& name) { return name == wanted || name.ends_with("/" + wanted); });
+      return std::ranges::any_of(
+          cluster.members, [&](const std::string& name) { return name == wanted || name.ends_with("/" + wanted); });
     };
     for (const bool by_label : {true, false})
       for (chosen_ = 0; chosen_ < clusters_.size() && !wanted.empty(); ++chosen_)
         if (by_label ? clusters_[chosen_].label == wanted : has_member(clusters_[chosen_])) return;
-    std::string names;
-    for (const ClusterIdentity& cluster : clusters_) names += (names.empty() ? "" : ", ") + cluster.label;
+    std::vector<std::string> labels;
+    for (const ClusterIdentity& cluster : clusters_) labels.push_back(cluster.label);
+    const std::string names = joined(labels, ", ");
     if (wanted.empty())
-      throw OutputError{printable_line("the files describe " + std::to_string(clusters_.size()) + " clusters (" +
-                                       reason_ + "): " + names + "; select one with --cluster NAME")};
+      throw OutputError{
+          printable_line(fmt::format("the files describe {} clusters ({}): {}; select one with --cluster NAME",
+                                     clusters_.size(), reason_, names))};
     throw OutputError{printable_line("--cluster: the files have no cluster " + in_quotes(wanted) +
                                      (names.empty() ? "; omit the option" : "; choose from: " + names))};
   }
@@ -164,7 +168,7 @@ class ClusterSelection {
   static bool refers_to(const ClusterReference& reference, const ClusterIdentity& cluster) {
     if (!reference.name.empty() && reference.name == cluster.name) return true;
     const std::vector<std::string> servers = list_items(reference.bootstrap);
-    return std::any_of(servers.begin(), servers.end(), [&](const std::string& server) {
+    return std::ranges::any_of(servers, [&](const std::string& server) {
       const std::string address = address_in(server), host = host_in(address);
       return cluster.addresses.contains(address) || cluster.addresses.contains(host) ||
              cluster.addresses.contains(host.substr(0, host.find('.')));
@@ -175,9 +179,9 @@ class ClusterSelection {
   bool drops(const ClusterReference& reference, const std::string& subject) {
     const ClusterIdentity& chosen = clusters_[chosen_];
     if (refers_to(reference, chosen)) return false;
-    const bool elsewhere = (!reference.name.empty() && !chosen.name.empty()) ||
-                           std::any_of(clusters_.begin(), clusters_.end(),
-                                       [&](const ClusterIdentity& other) { return refers_to(reference, other); });
+    const bool elsewhere =
+        (!reference.name.empty() && !chosen.name.empty()) ||
+        std::ranges::any_of(clusters_, [&](const ClusterIdentity& other) { return refers_to(reference, other); });
     if (elsewhere)
       imported_.omit(subject, "", OmissionKind::other_cluster);
     else if (clusters_.size() > 1)
@@ -203,7 +207,7 @@ void check_bootstrap_addresses(std::vector<std::string> lists, ImportedConfig& i
     for (const std::string& server : list_items(list)) own.insert(address_in(server));
     if (!own.empty() && !seen.empty() && !overlap(own, seen))
       imported.remark("The clients have different bootstrap addresses, but are assumed to use one cluster.");
-    seen.insert(own.begin(), own.end());
+    seen.insert_range(own);
   }
 }
 

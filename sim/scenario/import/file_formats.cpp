@@ -54,7 +54,7 @@ InputFile load_input(const std::string& path, const std::string& text) {
   if (parsed.broken_line == 0) file.documents = std::move(parsed.documents);
   if (is_code_file(file)) return file;
   if (const std::string foreign = describe_foreign_file(file); !foreign.empty()) refuse_file(path, foreign);
-  const auto mentions = [&](std::string_view text) { return file.text.find(text) != std::string::npos; };
+  const auto mentions = [&](std::string_view text) { return file.text.contains(text); };
   // Values files and ConfigMaps can have templates inside their strings.
   const bool is_resource = file.text.starts_with("kind:") || mentions("\nkind:");
   if (yaml && mentions("{{") &&
@@ -93,14 +93,14 @@ std::vector<InputFile> files_in_message(const std::string& path, const pasted::M
     if (!file || !files.empty()) warnings.push_back({path, reason, block.first_line, block.last_line});
     if (file) files.push_back(*file);
   }
-  if (message.has_setting_outside && std::all_of(files.begin(), files.end(), is_properties_file))
+  if (message.has_setting_outside && std::ranges::all_of(files, is_properties_file))
     return {load_input(path, message.text)};
   if (files.empty()) {
     // The reason for a refusal is more exact for the block alone.
     const bool has_one_block = message.blocks.size() == 1 && message.blocks.front().is_closed;
     return {load_input(path, has_one_block ? message.blocks.front().text : message.text)};
   }
-  found.warnings.insert(found.warnings.end(), warnings.begin(), warnings.end());
+  found.warnings.append_range(warnings);
   return files;
 }
 
@@ -131,12 +131,11 @@ void add_input(const std::string& path, const std::string& text, pasted::Text& f
   if (pasted::is_output(statements)) return collect_output(path, text, std::move(statements), found, files);
   pasted::Message message = pasted::split_message(path, text, statements, found);
   const auto is_assignment = [](const auto& it) { return it.kind == pasted::Kind::assignment; };
-  if (std::any_of(statements.begin(), statements.end(),
-                  [&](const auto& it) { return is_assignment(it) && !it.value.empty(); })) {
+  if (std::ranges::any_of(statements, [&](const auto& it) { return is_assignment(it) && !it.value.empty(); })) {
     // A message can have a configuration file beside the log.
     const auto is_file = [&](const pasted::CodeBlock& block) { return file_in_block(path, block).has_value(); };
     const auto whole = file_in_block(path, {text});
-    if (std::none_of(message.blocks.begin(), message.blocks.end(), is_file) && (!whole || is_code_file(*whole)))
+    if (std::ranges::none_of(message.blocks, is_file) && (!whole || is_code_file(*whole)))
       return collect_output(path, text, std::move(statements), found, files);
     std::erase_if(statements, std::not_fn(is_assignment));
     pasted::collect(path, statements, found);
@@ -157,7 +156,7 @@ void add_pasted_files(pasted::Text& text, std::vector<InputFile>& files) {
     else
       text.warnings.push_back({file.path, "not used, because these properties configure no broker or client",
                                static_cast<int>(file.text.find_first_not_of('\n')) + 1,
-                               static_cast<int>(std::count(file.text.begin(), file.text.end(), '\n'))});
+                               static_cast<int>(std::ranges::count(file.text, '\n'))});
 }
 
 void read_input_files(const std::vector<InputFile>& files, const pasted::Text& text, ImportedConfig& imported) {

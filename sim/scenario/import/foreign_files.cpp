@@ -73,13 +73,12 @@ std::vector<std::string> top_level_keys(const InputFile& file) {
 // It has a block that begins with a line such as `kafka-clients {`. JAAS files have such lines, too.
 bool is_hocon(const InputFile& file) {
   if (file.extension == ".hocon" || file.name == "application.conf" || file.name == "reference.conf") return true;
-  if (file.extension == ".sh" || file.text.starts_with("#!") || file.text.find("LoginModule") != std::string::npos ||
+  if (file.extension == ".sh" || file.text.starts_with("#!") || file.text.contains("LoginModule") ||
       (!file.documents.empty() && file.documents.front().is_map() && file.extension != ".conf") ||
       file.extension == ".yaml" || file.extension == ".yml" || file.extension == ".json")
     return false;
   const std::vector<std::string> lines = list_items(file.text, "\n");
-  return std::count(lines.begin(), lines.end(), "}") > 0 &&
-         std::any_of(lines.begin(), lines.end(), [](const std::string& line) {
+  return std::ranges::contains(lines, "}") && std::ranges::any_of(lines, [](const std::string& line) {
            const std::size_t end = lower_case(line).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-");
            return end > 0 && line.ends_with('{') && line.find_first_not_of(" \t=:", end) == line.size() - 1;
          });
@@ -90,9 +89,7 @@ bool is_hocon(const InputFile& file) {
 bool has_property_blocks(const InputFile& file) {
   for (const Node& document : file.documents)
     for (const Field& field : document.fields)
-      if (field.value.is_text() && field.value.text.find('\n') != std::string::npos &&
-          field.value.text.find('=') != std::string::npos)
-        return true;
+      if (field.value.is_text() && field.value.text.contains('\n') && field.value.text.contains('=')) return true;
   return false;
 }
 
@@ -104,9 +101,8 @@ std::string describe_foreign_file(const InputFile& file) {
         return foreign_text(kind.what, kind.instead);
   const std::vector<std::string> keys = top_level_keys(file);
   const auto has = [&](std::string_view mark) {
-    return std::any_of(keys.begin(), keys.end(), [&](const std::string& key) {
-      return mark.ends_with('.') ? key.starts_with(mark) : key == mark;
-    });
+    return std::ranges::any_of(
+        keys, [&](const std::string& key) { return mark.ends_with('.') ? key.starts_with(mark) : key == mark; });
   };
   if (!file.documents.empty() && has("name") && (has("topics") || has("queues")) &&
       (has("producers") || has("consumers") || has("timeline") || has("duration")))
@@ -144,7 +140,7 @@ std::string describe_unknown_file(const InputFile& file) {
   constexpr std::string_view kSupported =
       "import a Kafka properties file, a Compose file, Kubernetes resources, Helm values, a Spring Boot or Quarkus "
       "configuration, a client's log, or the --describe output of Kafka's tools";
-  const auto mentions = [&](std::string_view text) { return file.text.find(text) != std::string::npos; };
+  const auto mentions = [&](std::string_view text) { return file.text.contains(text); };
   if (parse_properties(file.text).empty()) return "the file is empty or has only comments; " + std::string{kSupported};
   if (mentions("LoginModule") && mentions("{")) return foreign_text("a JAAS file", kBrokerFiles);
   if (mentions("\"replicas\"") && mentions("\"partitions\""))

@@ -70,8 +70,8 @@ std::string_view hidden_effect(std::string_view name) {
       {"zookeeper.metadata.migration.", "the migration to KRaft is not imported"}};
   for (const auto& [prefix, effect] : kEffects)
     if (name.starts_with(prefix)) return effect;
-  const bool is_limit = name.find(".max.connection") != std::string_view::npos || name.ends_with(".reauth.ms") ||
-                        name.ends_with(".num.network.threads");
+  const bool is_limit =
+      name.contains(".max.connection") || name.ends_with(".reauth.ms") || name.ends_with(".num.network.threads");
   return is_listener_setting(name) && is_limit ? "the settings of single listeners are not modelled" : "";
 }
 
@@ -97,8 +97,7 @@ void ImportedConfig::omit(const std::string& written, const std::string& reason,
   Omission& entry = omissions.try_emplace({written, reason}, Omission{kind, {}}).first->second;
   if (rank_of(kind) < rank_of(entry.kind)) return;
   if (kind != entry.kind) entry = {kind, {}};
-  if (!place.empty() && std::find(entry.places.begin(), entry.places.end(), place) == entry.places.end())
-    entry.places.push_back(place);
+  if (!place.empty() && !std::ranges::contains(entry.places, place)) entry.places.push_back(place);
 }
 
 void ImportedConfig::note_unset_variables(const std::string& written, const std::vector<std::string>& names,
@@ -120,7 +119,7 @@ void ImportedConfig::omit_undetermined(const std::string& written) {
 }
 
 void ImportedConfig::remark(const std::string& text) {
-  if (std::find(remarks.begin(), remarks.end(), text) == remarks.end()) remarks.push_back(text);
+  if (!std::ranges::contains(remarks, text)) remarks.push_back(text);
 }
 
 std::optional<std::string> ImportedConfig::checked_value(Section section, std::string_view name,
@@ -157,7 +156,7 @@ std::optional<std::string> ImportedConfig::checked_value(Section section, std::s
   }
   if (setting == nullptr || !is_modelled(section, name)) {
     const bool harmless = is_deployment_setting(name) || is_removed_connection_setting(name);
-    const bool loads_class = name.find(".class") != std::string_view::npos || name.ends_with(".providers");
+    const bool loads_class = name.contains(".class") || name.ends_with(".providers");
     if (harmless) return rejected(loads_class ? "if its class loads" : "", OmissionKind::deployment);
     const bool is_default = setting != nullptr && !is_librdkafka(section) && value && !value->empty() &&
                             trimmed(*value) == setting_in(release.number, *setting).fallback;
@@ -172,7 +171,7 @@ std::optional<std::string> ImportedConfig::checked_value(Section section, std::s
   }
   const std::string text{trimmed(*value)};
   // The message about an invalid value quotes it, and the other setting may be a password.
-  if (text.find('=') != std::string::npos) return rejected("its value seems to contain another setting");
+  if (text.contains('=')) return rejected("its value seems to contain another setting");
   const std::string problem = value_problem(release.number, *setting, text);
   if (!problem.empty()) return rejected(problem);
   return text;
@@ -190,8 +189,8 @@ void ImportedConfig::add_referenced_file(const std::string& path) { referenced_f
 
 bool ImportedConfig::is_referenced_file(const std::string& path) const {
   std::error_code error;
-  return std::any_of(referenced_files_.begin(), referenced_files_.end(),
-                     [&](const std::string& other) { return std::filesystem::equivalent(path, other, error); });
+  return std::ranges::any_of(referenced_files_,
+                             [&](const std::string& other) { return std::filesystem::equivalent(path, other, error); });
 }
 
 const Node* find_below(const Node* node, std::initializer_list<std::string_view> path) {

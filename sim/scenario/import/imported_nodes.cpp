@@ -30,15 +30,13 @@ std::string secure_protocols(const ImportedNode& node, std::string_view setting)
   std::set<std::string_view> protocols;
   for (const std::string& listener : list_items(lower_case(raw_value(node, setting))))
     protocols.insert(secure_protocol(protocol_of(node, listener.substr(0, listener.find(':')))));
-  std::string text;
-  for (const std::string_view protocol : protocols) text.append(text.empty() ? "" : " or ").append(protocol);
-  return text;
+  protocols.erase("");
+  return joined(protocols, " or ");
 }
 
 bool has_valid_roles(const ImportedNode& node) {
   const std::vector<std::string> roles = list_items(lower_case(raw_value(node, "process.roles")));
-  return std::all_of(roles.begin(), roles.end(),
-                     [](const auto& role) { return role == "broker" || role == "controller"; });
+  return std::ranges::all_of(roles, [](const auto& role) { return role == "broker" || role == "controller"; });
 }
 
 // Whether the setting decides the nodes, the mode, the racks or the disks of the scenario.
@@ -86,12 +84,11 @@ void check_node_setting(const ImportedNode& node, const RawSetting& setting, Imp
 std::optional<std::string> usable_broker_value(std::string_view name, std::string text) {
   const std::vector<std::string> items = list_items(text);
   // An item that is only a variable may stand for several items.
-  const bool has_known_items = std::all_of(items.begin(), items.end(), [](const std::string& item) {
-    return item.find_first_not_of(kUnknownText) != std::string::npos;
-  });
+  const bool has_known_items = std::ranges::all_of(
+      items, [](const std::string& item) { return item.find_first_not_of(kUnknownText) != std::string::npos; });
   if (has_known_items &&
       compose::has_any_part(name, "listeners quorum.voters quorum.bootstrap.servers zookeeper.connect log.dir"))
-    std::replace(text.begin(), text.end(), kUnknownText, '_');
+    std::ranges::replace(text, kUnknownText, '_');
   return compose::if_determined(text);
 }
 
@@ -122,11 +119,11 @@ std::string raw_value(const ImportedNode& node, std::string_view name) {
 }
 
 bool is_controller(const ImportedNode& node) {
-  return lower_case(raw_value(node, "process.roles")).find("controller") != std::string::npos;
+  return lower_case(raw_value(node, "process.roles")).contains("controller");
 }
 
 bool is_broker(const ImportedNode& node) {
-  return !is_controller(node) || lower_case(raw_value(node, "process.roles")).find("broker") != std::string::npos;
+  return !is_controller(node) || lower_case(raw_value(node, "process.roles")).contains("broker");
 }
 
 }  // namespace kafkasim::sim

@@ -18,7 +18,7 @@ static_assert(kDefaultRelease >= Release{4, 3} && kDefaultRelease < Release{4, 4
 std::string leading_version(std::string_view tag) {
   std::string_view version = tag.substr(0, tag.find_first_not_of("0123456789."));
   while (version.ends_with('.')) version.remove_suffix(1);
-  return version.find('.') == std::string_view::npos ? "" : std::string{version};
+  return !version.contains('.') ? "" : std::string{version};
 }
 
 // "3.6" of "3.6.1".
@@ -74,8 +74,7 @@ std::string kafka_version_of_image(std::string_view image) {
   if (repository.ends_with("wurstmeister/kafka")) return leading_version(tag.substr(tag.find('-') + 1));
   if (const std::size_t at = tag.find("-kafka-"); at != std::string_view::npos && repository.ends_with("strimzi/kafka"))
     return leading_version(tag.substr(at + 7));
-  if (repository.find("confluentinc/") != std::string_view::npos)
-    return leading_version(release_in_confluent_platform(leading_version(tag)));
+  if (repository.contains("confluentinc/")) return leading_version(release_in_confluent_platform(leading_version(tag)));
   return "";
 }
 
@@ -120,11 +119,10 @@ ImportedRelease choose_release(const ImportedConfig& found, std::vector<std::str
     remarks.push_back("The brokers use ZooKeeper, so the scenario has the last release with it, Kafka " + release.name +
                       ".");
   }
-  const bool lacks_version = std::any_of(
-      nodes.begin(), nodes.end(), [](const ImportedNode& node) { return leading_version(node.version).empty(); });
-  const bool has_unknown = std::any_of(versions.begin(), versions.end(), [](const std::string& version) {
-    return !read_release(version) && !read_release(series_of(version));
-  });
+  const bool lacks_version =
+      std::ranges::any_of(nodes, [](const ImportedNode& node) { return leading_version(node.version).empty(); });
+  const bool has_unknown = std::ranges::any_of(
+      versions, [](const std::string& version) { return !read_release(version) && !read_release(series_of(version)); });
   release.is_assumed = versions.empty() || lacks_version || has_unknown;
   if (follows_clients)
     remarks.emplace_back(

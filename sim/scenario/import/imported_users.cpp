@@ -6,10 +6,10 @@
 namespace kafkasim::sim {
 
 bool user_may(const ImportedUser& user, std::string_view operation, std::string_view resource, std::string_view name) {
-  bool allowed = std::none_of(user.acls.begin(), user.acls.end(), [](const ImportedAcl& acl) { return acl.allows; });
+  bool allowed = std::ranges::none_of(user.acls, [](const ImportedAcl& acl) { return acl.allows; });
   for (const ImportedAcl& acl : user.acls) {
-    const bool covers = std::any_of(acl.operations.begin(), acl.operations.end(),
-                                    [&](const std::string& listed) { return listed == operation || listed == "all"; });
+    const bool covers = std::ranges::any_of(
+        acl.operations, [&](const std::string& listed) { return listed == operation || listed == "all"; });
     const bool matches = acl.is_prefix ? name.starts_with(acl.name) : acl.name == "*" || acl.name == name;
     if (acl.resource != resource || !covers || !matches) continue;
     if (!acl.allows) return false;
@@ -37,7 +37,7 @@ std::vector<std::vector<std::pair<std::string, std::string>>> user_entries(const
       imported.omit("user " + user.principal, "no client has this principal, so its ACLs and quotas do not apply");
     if (!is_used || user.quotas.empty()) continue;
     entries.push_back({{"at", "0s"}, {"quota", "user " + user.principal}});
-    entries.back().insert(entries.back().end(), user.quotas.begin(), user.quotas.end());
+    entries.back().append_range(user.quotas);
   }
   return entries;
 }

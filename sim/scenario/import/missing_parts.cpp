@@ -4,7 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/base/has_element.hpp"
+#include <fmt/format.h>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/assumed_topics.hpp"
 #include "sim/scenario/import/guesses.hpp"
@@ -73,8 +74,8 @@ class PartCompleter {
         topic.replicas.empty() ? value_in(plan_.config, "default.replication.factor") : topic.replicas, 32'767);
     std::string problem;
     if (replicas > brokers())
-      problem = "its replication factor is " + std::to_string(replicas) + ", but the cluster has " +
-                with_count(brokers(), "broker");
+      problem = fmt::format("its replication factor is {}, but the cluster has {}", replicas,
+                            with_count(brokers(), "broker"));
     if (topic.partitions == "0" || topic.replicas == "0") problem = "it needs at least one partition and one replica";
     if (!is_legal_topic_name(topic.name)) problem = "its name is not valid";
     if (!problem.empty()) {
@@ -89,8 +90,8 @@ class PartCompleter {
   }
 
   ImportedTopic* find_topic(const std::string& name) {
-    const auto found = std::find_if(imported_.topics.begin(), imported_.topics.end(),
-                                    [&](const ImportedTopic& topic) { return topic.name == name; });
+    const auto found =
+        std::ranges::find_if(imported_.topics, [&](const ImportedTopic& topic) { return topic.name == name; });
     return found == imported_.topics.end() ? nullptr : &*found;
   }
 
@@ -161,7 +162,7 @@ class PartCompleter {
   ImportedClient example_consumer() {
     ImportedClient consumer = example_client("read");
     consumer.config["auto.offset.reset"] = "earliest";
-    if (std::any_of(imported_.producers.begin(), imported_.producers.end(), writes_transactions))
+    if (std::ranges::any_of(imported_.producers, writes_transactions))
       consumer.config["isolation.level"] = "read_committed";
     return consumer;
   }
@@ -171,12 +172,12 @@ class PartCompleter {
     const auto& consumers = imported_.consumers;
     for (ImportedClient& producer : imported_.producers)
       if (producer.topics.empty() && writes_transactions(producer) &&
-          std::any_of(consumers.begin(), consumers.end(), reads_aborted_records))
+          std::ranges::any_of(consumers, reads_aborted_records))
         producer.own_topic = add_dedicated_topic(producer, "output");
     const auto has_known_transactions = [](const ImportedClient& producer) {
       return !producer.topics.empty() && writes_transactions(producer);
     };
-    if (std::none_of(imported_.producers.begin(), imported_.producers.end(), has_known_transactions)) return;
+    if (std::ranges::none_of(imported_.producers, has_known_transactions)) return;
     for (ImportedClient& consumer : imported_.consumers)
       if (consumer.topics.empty() && !consumer.keys.contains("pattern") && reads_aborted_records(consumer))
         consumer.own_topic = add_dedicated_topic(consumer, "input");
@@ -189,11 +190,12 @@ class PartCompleter {
       int members = 1;
       for (const ImportedClient& client : imported_.consumers) {
         const bool is_guessed = client.own_topic.empty() ? !topic.is_dedicated : client.own_topic == topic.name;
-        if (client.has_random_group() || !(client.topics.empty() ? is_guessed : has_element(client.topics, topic.name)))
+        if (client.has_random_group() ||
+            !(client.topics.empty() ? is_guessed : std::ranges::contains(client.topics, topic.name)))
           continue;
         int subscribers = client.instances;
         for (const std::vector<std::string>& own : client.member_topics)
-          if (!own.empty() && !has_element(own, topic.name)) --subscribers;
+          if (!own.empty() && !std::ranges::contains(own, topic.name)) --subscribers;
         members = std::max(members, subscribers);
       }
       guess_partitions(topic, members, imported_, plan_);
@@ -209,13 +211,14 @@ class PartCompleter {
       if (client.keys.contains("pattern")) add_topic_of_pattern(client.keys.at("pattern"));
       if (client.dead_letter_topic.empty()) continue;
       add_topic(client.dead_letter_topic, false);
-      find_topic(client.dead_letter_topic)->is_dedicated = !has_element(client.topics, client.dead_letter_topic);
+      find_topic(client.dead_letter_topic)->is_dedicated =
+          !std::ranges::contains(client.topics, client.dead_letter_topic);
     }
     const auto remark_on_example = [&](const char* part) {
       remark(std::string{"The import did not find the definition of "} + part + ", so an example was added.");
     };
-    if (std::all_of(imported_.topics.begin(), imported_.topics.end(),
-                    [](const auto& topic) { return is_system_topic(topic.name) || topic.is_dedicated; })) {
+    if (std::ranges::all_of(imported_.topics,
+                            [](const auto& topic) { return is_system_topic(topic.name) || topic.is_dedicated; })) {
       remark_on_example(imported_.topics.empty() ? "a topic" : "a topic that is not internal");
       std::string name = "events";
       for (const ImportedUser& user : imported_.users)
@@ -238,7 +241,7 @@ class PartCompleter {
       if (client.is_pipeline()) client.output_topic = add_dedicated_topic(client, "output");
     separate_transactions();
     guess_all_partitions();
-    if (std::any_of(imported_.topics.begin(), imported_.topics.end(), [](const auto& it) { return it.is_assumed; }))
+    if (std::ranges::any_of(imported_.topics, [](const auto& it) { return it.is_assumed; }))
       remark(
           "A topic that no file creates has the defaults of the brokers, as far as the files decide them. Its other "
           "values are safe guesses, so compare them with your topic.");

@@ -37,7 +37,7 @@ bool is_any_setting(const std::string& name) { return has_setting(Section::broke
 
 std::size_t count_names(const Properties& properties, const std::function<bool(const std::string&)>& matches) {
   return static_cast<std::size_t>(
-      std::count_if(properties.begin(), properties.end(), [&](const Property& it) { return matches(it.key); }));
+      std::ranges::count_if(properties, [&](const Property& it) { return matches(it.key); }));
 }
 
 // Any other line may be the rest of a wrapped password, and must not be shown.
@@ -95,7 +95,7 @@ void read_client_properties(const Properties& properties, Section section, Secti
     if (!has_setting(section, written) && has_setting(other, written)) continue;  // the file's other client has it
     const bool only_other_uses = !is_modelled(section, name) && is_modelled(other, name);
     const std::string owner = consumes ? " of the consumer" : " of the producer";
-    if (consumes && name == "group.id" && value && value->find('=') == std::string::npos)
+    if (consumes && name == "group.id" && value && !value->contains('='))
       client.name = *value;
     else if (consumes && name == "group.id" && !value)
       imported.omit_undetermined(written);
@@ -118,9 +118,9 @@ bool read_clients(const Properties& properties, const std::string& source, const
   // The Python client of librdkafka also takes serializers.
   const auto java = count_names(properties, [&](const auto& it) {
     return is_java_setting(it) && !is_librdkafka_setting(it) &&
-           !(has_part(hints, "rdkafka") && it.ends_with("serializer"));
+           !(hints.contains("rdkafka") && it.ends_with("serializer"));
   });
-  const bool librdkafka = native > java || (java == 0 && hints.find("rdkafka") != std::string::npos);
+  const bool librdkafka = native > java || (java == 0 && hints.contains("rdkafka"));
   imported.remark("The clients of " + source + " are assumed to use " +
                   (librdkafka ? "librdkafka." : "the Java library."));
   if (!librdkafka) imported.remark("For librdkafka, which has other defaults, set client: librdkafka.");
@@ -131,8 +131,8 @@ bool read_clients(const Properties& properties, const std::string& source, const
                        [&](const auto& it) { return has_setting(section, it) && !has_setting(other, it); }) > 0;
   };
   bool produces = has_specific(producer, consumer), consumes = has_specific(consumer, producer);
-  const bool named_producer = hints.find("producer") != std::string::npos;
-  const bool named_consumer = hints.find("consumer") != std::string::npos;
+  const bool named_producer = hints.contains("producer");
+  const bool named_consumer = hints.contains("consumer");
   if (produces == consumes) {
     produces = named_producer || !named_consumer;
     consumes = named_consumer || !named_producer;
@@ -158,9 +158,8 @@ bool is_properties_file(const InputFile& file) {
   const auto known = count_names(properties, is_any_setting);
   const auto malformed = count_names(
       properties, [](const auto& name) { return name.find_first_of("<>(){}\"'#/\\") != std::string::npos; });
-  const bool is_nested = std::any_of(file.documents.begin(), file.documents.end(), [](const Node& document) {
-    return std::any_of(document.fields.begin(), document.fields.end(),
-                       [](const Field& it) { return it.value.is_map(); });
+  const bool is_nested = std::ranges::any_of(file.documents, [](const Node& document) {
+    return std::ranges::any_of(document.fields, [](const Field& it) { return it.value.is_map(); });
   });
   return known > 0 && known * 10 >= properties.size() && malformed * 2 <= properties.size() && !is_nested &&
          !has_property_blocks(file) && file.extension != ".sh" && file.extension != ".json";

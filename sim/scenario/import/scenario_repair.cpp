@@ -39,8 +39,8 @@ std::string repaired_scenario(std::string text, ImportedConfig& imported) {
   std::string problem;
   for (int round = 0; round < kMaxRepairRounds; ++round) {
     const Loaded loaded = load_scenario("imported.yaml", text);
-    const auto error = std::find_if(loaded.diagnostics.begin(), loaded.diagnostics.end(),
-                                    [](const Diagnostic& it) { return it.severity == Diagnostic::Severity::error; });
+    const auto error = std::ranges::find_if(
+        loaded.diagnostics, [](const Diagnostic& it) { return it.severity == Diagnostic::Severity::error; });
     if (error == loaded.diagnostics.end()) return text;
     if (problem.empty()) problem = error->message;
     Diagnostics ignored;

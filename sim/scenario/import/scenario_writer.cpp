@@ -1,9 +1,11 @@
 // Writes a scenario from the imported configuration. Its comments state the assumptions.
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
-#include "core/base/has_element.hpp"
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/cluster_plan.hpp"
@@ -121,20 +123,19 @@ class ScenarioWriter {
     load.config = safe_producer_settings(imported_.release.number);
     load.is_example = true;
     const auto is_fed = [&](const std::string& topic) {
-      return is_used(scenario_name_of(topic), "write") || std::count(load.topics.begin(), load.topics.end(), topic) > 0;
+      return is_used(scenario_name_of(topic), "write") || std::ranges::contains(load.topics, topic);
     };
     for (const ImportedTopic& topic : imported_.topics) {
       const auto names_it = [&](const ImportedClient& client) {
-        return !client.is_example && has_element(client.topics, topic.name);
+        return !client.is_example && std::ranges::contains(client.topics, topic.name);
       };
-      const bool needs_records = topic.is_assumed
-                                     ? is_used(scenario_name_of(topic.name), "read")
-                                     : std::any_of(imported_.consumers.begin(), imported_.consumers.end(), names_it);
+      const bool needs_records = topic.is_assumed ? is_used(scenario_name_of(topic.name), "read")
+                                                  : std::ranges::any_of(imported_.consumers, names_it);
       if (needs_records && !is_system_topic(topic.name) && !is_fed(topic.name)) load.topics.push_back(topic.name);
     }
     for (const std::vector<std::string>& topics : subscriptions_) {
-      const auto first = std::find_if_not(topics.begin(), topics.end(), is_system_topic);
-      if (first != topics.end() && std::none_of(topics.begin(), topics.end(), is_fed)) load.topics.push_back(*first);
+      const auto first = std::ranges::find_if_not(topics, is_system_topic);
+      if (first != topics.end() && std::ranges::none_of(topics, is_fed)) load.topics.push_back(*first);
     }
     if (load.topics.empty()) return;
     remark("No producer writes to a topic of a group, so the producer example-load was added.");
@@ -144,10 +145,10 @@ class ScenarioWriter {
   }
 
   void state_load() {
-    std::string idle;
+    std::vector<std::string> idle;
     for (const std::string& topic : topics_)
-      if (is_used(topic, "read") && !is_used(topic, "write")) idle += (idle.empty() ? "" : ", ") + topic;
-    if (!idle.empty()) remark("Consumers get no records from topics without a producer: " + idle + ".");
+      if (is_used(topic, "read") && !is_used(topic, "write")) idle.push_back(topic);
+    if (!idle.empty()) remark("Consumers get no records from topics without a producer: " + joined(idle, ", ") + ".");
     remark("The duration is an example, and the network has the simulator's defaults.");
   }
 
@@ -193,7 +194,7 @@ class ScenarioWriter {
   void guess_controllers(Node& cluster, const std::set<std::string>& zones) {
     guesses_.push_back({{"cluster", "controllers"}, "the number of your controllers"});
     if (zones.size() != 2) return;
-    std::vector<std::string> racks{zones.begin(), zones.end()};
+    std::vector<std::string> racks{std::from_range, zones};
     racks.push_back(zones.contains("third-site") ? *zones.rbegin() + "-2" : "third-site");
     put_field(cluster, "controllers.rack", list_node(racks));
     guesses_.push_back({{"cluster", "controllers.rack"}, "the zones of your controllers"});
@@ -250,7 +251,7 @@ class ScenarioWriter {
       if (topic.is_dedicated) dedicated_.insert(name);
       const std::string policy = topic.config.contains("cleanup.policy") ? topic.config.at("cleanup.policy")
                                                                          : value_in(plan_.config, "log.cleanup.policy");
-      if (policy.find("compact") != std::string::npos) compacted_.insert(name);
+      if (policy.contains("compact")) compacted_.insert(name);
     }
     return map;
   }
@@ -270,12 +271,11 @@ class ScenarioWriter {
         shared.push_back(original_topics_[i]);
     const bool uses_one = operation == "write" || client.is_pipeline() || topics_.size() > kMostAssumedTopics;
     // A topic that is not compacted needs no assumption about keys.
-    const auto plain = std::find_if(shared.begin(), shared.end(), [&](const std::string& topic) {
-      return !compacted_.contains(scenario_name_of(topic));
-    });
+    const auto plain = std::ranges::find_if(
+        shared, [&](const std::string& topic) { return !compacted_.contains(scenario_name_of(topic)); });
     if (uses_one) shared = {plain == shared.end() ? shared.at(0) : *plain};
     if (topics_.size() == dedicated_.size() + 1) return shared;
-    const bool has_internal = std::any_of(original_topics_.begin(), original_topics_.end(), is_system_topic);
+    const bool has_internal = std::ranges::any_of(original_topics_, is_system_topic);
     const std::string subscription = has_internal ? "all topics that are not internal" : "all topics";
     remark((operation == "write" ? "A producer without a known topic is assumed to write to "
                                  : "A group without known topics is assumed to subscribe to ") +
@@ -288,7 +288,7 @@ class ScenarioWriter {
     const std::vector<std::string> wanted = client.topics.empty() ? guess_topics(client, operation) : client.topics;
     std::vector<std::string> names;
     for (std::size_t i = 0; i < topics_.size(); ++i) {
-      if (!has_element(wanted, original_topics_[i])) continue;
+      if (!std::ranges::contains(wanted, original_topics_[i])) continue;
       names.push_back(topics_[i]);
       used_topics_.emplace(topics_[i], operation);
       needed_.push_back({client.principal, operation, "topic", original_topics_[i], topics_[i]});
@@ -318,7 +318,7 @@ class ScenarioWriter {
     if (client.instances > 1) put_field(node, "instances", scalar_node(std::to_string(client.instances)));
     put_field(node, "rate", scalar_node(""));  // it depends on the number of all instances
     producer_instances_ += client.instances;
-    if (std::any_of(names.begin(), names.end(), [&](const std::string& name) { return compacted_.contains(name); })) {
+    if (std::ranges::any_of(names, [&](const std::string& name) { return compacted_.contains(name); })) {
       remark("A compacted topic needs keys, so its producer gets example keys.");
       put_field(node, "key", scalar_node(kExampleKeys));
     }
@@ -344,7 +344,7 @@ class ScenarioWriter {
     for (const std::vector<std::string>& topics : client.member_topics) {
       std::vector<std::string> names;
       for (std::size_t i = 0; i < topics_.size(); ++i)
-        if (std::count(topics.begin(), topics.end(), original_topics_[i]) > 0) names.push_back(topics_[i]);
+        if (std::ranges::contains(topics, original_topics_[i])) names.push_back(topics_[i]);
       Node member = map_node();
       if (!names.empty()) put_field(member, "topics", list_node(names));
       put_field(members, std::to_string(members.fields.size() + 1), std::move(member));
@@ -359,7 +359,7 @@ class ScenarioWriter {
       return;
     }
     const std::vector<std::string> names = use_topics(client, "read");
-    subscriptions_.insert(subscriptions_.end(), client.member_topics.begin(), client.member_topics.end());
+    subscriptions_.append_range(client.member_topics);
     subscriptions_.push_back(original_names_of(names));
     std::vector<std::string> partitions;
     for (const auto& [topic, number] : client.assigned)
@@ -370,12 +370,12 @@ class ScenarioWriter {
   std::vector<std::string> original_names_of(const std::vector<std::string>& names) const {
     std::vector<std::string> originals;
     for (std::size_t i = 0; i < topics_.size(); ++i)
-      if (has_element(names, topics_[i])) originals.push_back(original_topics_[i]);
+      if (std::ranges::contains(names, topics_[i])) originals.push_back(original_topics_[i]);
     return originals;
   }
 
   std::string scenario_name_of(const std::string& topic) const {
-    const auto found = std::find(original_topics_.begin(), original_topics_.end(), topic);
+    const auto found = std::ranges::find(original_topics_, topic);
     return found == original_topics_.end() ? topic
                                            : topics_[static_cast<std::size_t>(found - original_topics_.begin())];
   }
@@ -400,7 +400,7 @@ class ScenarioWriter {
     if (!client.name.empty() && !client.has_random_group())
       needed_.push_back({client.principal, "read", "group", client.name, name});
     if (!client.name.empty() && name != client.name)
-      remark("The group " + client.name + " is named " + name + ". " + why_renamed(client.name, name));
+      remark(fmt::format("The group {} is named {}. {}", client.name, name, why_renamed(client.name, name)));
     if (!client.name.empty() && !groups_.insert(client.name).second)
       remark("Several consumers have the group.id " + client.name + ". In the scenario, each has its own group.");
     put_field(consumers, name, std::move(node));
@@ -426,7 +426,7 @@ class ScenarioWriter {
     used_topics_.emplace(output, "write");
     const std::string group = unique_name(client.name, "streams-group", false);
     if (!client.name.empty() && group != client.name)
-      remark("The group " + client.name + " is named " + group + ". " + why_renamed(client.name, group));
+      remark(fmt::format("The group {} is named {}. {}", client.name, group, why_renamed(client.name, group)));
     const std::string name = unique_name(client.name.empty() ? "" : group + "-streams", "streams", false);
     put_field(node, "from", list_node(inputs));
     put_field(node, "to", scalar_node(output));
@@ -484,7 +484,7 @@ class ScenarioWriter {
     taken_.insert(name);
     if (is_topic) partitions_[name] = 1;
     if (is_topic && !wanted.empty() && name != wanted)
-      remark("The topic " + wanted + " is named " + name + ". " + why_renamed(wanted, name));
+      remark(fmt::format("The topic {} is named {}. {}", wanted, name, why_renamed(wanted, name)));
     return name;
   }
 

@@ -13,7 +13,7 @@ constexpr std::size_t kListedCandidates = 28;  // enough for the top-level keys
 /// The parts of a dotted name in alphabetical order. It detects the right words in the wrong order.
 std::vector<std::string_view> sorted_words(std::string_view name) {
   std::vector<std::string_view> words = split_at(name, "._");
-  std::sort(words.begin(), words.end());
+  std::ranges::sort(words);
   return words;
 }
 
@@ -34,7 +34,7 @@ std::optional<std::string> nearest(std::string_view name, const std::vector<std:
     }
   }
   if (best) return best;
-  const auto same_words = std::find_if(candidates.begin(), candidates.end(), [&](const std::string& candidate) {
+  const auto same_words = std::ranges::find_if(candidates, [&](const std::string& candidate) {
     return candidate != name && sorted_words(candidate) == sorted_words(name);
   });
   return same_words == candidates.end() ? std::nullopt : std::optional<std::string>(*same_words);
@@ -45,9 +45,7 @@ std::string hint(std::string_view name, const std::vector<std::string>& candidat
   if (!found || *found == name) found = nearest(name, candidates);
   if (found) return "; did you mean '" + *found + "'?";
   if (candidates.empty() || candidates.size() > kListedCandidates) return {};
-  std::string list;
-  for (const std::string& candidate : candidates) list += (list.empty() ? "" : ", ") + candidate;
-  return "; expected one of: " + list;
+  return "; expected one of: " + joined(candidates, ", ");
 }
 
 }  // namespace kafkasim::sim

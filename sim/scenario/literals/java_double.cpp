@@ -45,9 +45,8 @@ std::optional<double> read_java_double(std::string_view text) {
   if (text == "NaN" || text == "+NaN" || text == "-NaN") return std::numeric_limits<double>::quiet_NaN();
   if (text == "Infinity" || text == "+Infinity") return kInfinity;
   if (text == "-Infinity") return -kInfinity;
-  const bool suffix = text.size() > 1 && std::string_view{"dDfF"}.find(text.back()) != std::string_view::npos;
-  if (suffix && std::string_view{"0123456789."}.find(text[text.size() - 2]) != std::string_view::npos)
-    text.remove_suffix(1);
+  const bool suffix = text.size() > 1 && std::string_view{"dDfF"}.contains(text.back());
+  if (suffix && std::string_view{"0123456789."}.contains(text[text.size() - 2])) text.remove_suffix(1);
   if (!is_decimal_form(text)) return std::nullopt;
   std::istringstream in{std::string{text}};
   in.imbue(std::locale::classic());

@@ -1,6 +1,6 @@
 #include "sim/scenario/literals/other_words.hpp"
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
 
 namespace kafkasim::sim {
 namespace {
@@ -123,7 +123,7 @@ std::optional<std::string> name_for_dotted_word(const std::string& word, const s
   for (const std::string& candidate : candidates)
     if (const std::string dotted = dotted_form(candidate); dotted == word || dotted == word + ".ms") return candidate;
   for (const auto& [name, words] : kOtherWords)
-    if ((" " + std::string{words} + " ").find(" " + word + " ") != std::string::npos && has_element(candidates, name))
+    if ((" " + std::string{words} + " ").contains(" " + word + " ") && std::ranges::contains(candidates, name))
       return std::string{name};
   return std::nullopt;
 }

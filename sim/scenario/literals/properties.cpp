@@ -71,8 +71,7 @@ std::vector<Property> parse_properties(std::string_view text) {
   for (const LogicalLine& line : logical_lines(text)) {
     const std::string_view whole = line.text;
     std::size_t end = 0;
-    while (end < whole.size() && std::string_view{"=: \t\f"}.find(whole[end]) == std::string_view::npos)
-      end += whole[end] == '\\' ? 2 : 1;
+    while (end < whole.size() && !std::string_view{"=: \t\f"}.contains(whole[end])) end += whole[end] == '\\' ? 2 : 1;
     end = std::min(end, whole.size());
     std::size_t value = std::min(whole.find_first_not_of(kJavaBlanks, end), whole.size());
     if (value < whole.size() && (whole[value] == '=' || whole[value] == ':'))

@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/spec_parser.hpp"
@@ -33,7 +35,7 @@ std::vector<std::string_view> rows_of(std::string_view csv, std::string_view sep
     } else if (csv[at] == '"' && may_quote && csv[begin] != '#') {
       if (const std::size_t close = csv.find('"', at + 1); close != std::string_view::npos) at = close;
     } else {
-      may_quote = separators.find(csv[at]) != std::string_view::npos || (may_quote && csv[at] == ' ');
+      may_quote = separators.contains(csv[at]) || (may_quote && csv[at] == ' ');
     }
   }
   return rows;
@@ -92,12 +94,12 @@ std::string decimal_comma_problem(const SampleRow& row, char separator, Quantity
   const std::string_view next = trimmed(row.rest.substr(0, row.rest.find(separator)));
   const bool was_split = separator == ',' && row.first.find_first_not_of("+-0123456789") == std::string::npos &&
                          !next.empty() && next.front() >= '0' && next.front() <= '9' &&
-                         next.find_first_not_of("0123456789") != std::string_view::npos &&
-                         next.find('.') == std::string_view::npos && read_quantity(next, quantity);
+                         next.find_first_not_of("0123456789") != std::string_view::npos && !next.contains('.') &&
+                         read_quantity(next, quantity);
   if (was_split)
     return in_quotes(row.first + "," + std::string{next}) + " has a decimal comma; write " + row.first + "." +
            std::string{next};
-  if (separator == ',' && row.first.find(',') != std::string::npos && begins_number(row.first))
+  if (separator == ',' && row.first.contains(',') && begins_number(row.first))
     return in_quotes(row.first) + " contains a comma; use a point for decimals and no thousands separator";
   return {};
 }
@@ -110,22 +112,21 @@ std::expected<Samples, std::string> read_samples(std::string_view csv, Quantity 
   Samples samples;
   std::ptrdiff_t next_line = 1;
   for (const std::string_view line : rows) {
-    const std::ptrdiff_t number = std::exchange(next_line, next_line + 1 + std::count(line.begin(), line.end(), '\n'));
+    const std::ptrdiff_t number = std::exchange(next_line, next_line + 1 + std::ranges::count(line, '\n'));
     SampleRow row = sample_row(line, separator);
     if (row.first.empty() || row.first.starts_with('#')) continue;
     if (samples.empty() && !begins_number(row.first)) continue;  // a header line
     std::string problem = decimal_comma_problem(row, separator, quantity);
-    if (separator != ',' && std::count(row.first.begin(), row.first.end(), ',') == 1 &&
-        row.first.find('.') == std::string::npos)
-      std::replace(row.first.begin(), row.first.end(), ',', '.');
+    if (separator != ',' && std::ranges::count(row.first, ',') == 1 && !row.first.contains('.'))
+      std::ranges::replace(row.first, ',', '.');
     const auto value = read_quantity(row.first, quantity);
     if (problem.empty() && !value)
       problem = value.error() + (row.has_more_columns ? " (only the first column is read)" : "");
-    if (!problem.empty()) return std::unexpected("line " + std::to_string(number) + ": " + problem);
+    if (!problem.empty()) return std::unexpected(fmt::format("line {}: {}", number, problem));
     samples.push_back(*value);
   }
   if (samples.empty()) return std::unexpected("has no values in its first column");
-  std::sort(samples.begin(), samples.end());
+  std::ranges::sort(samples);
   return samples;
 }
 

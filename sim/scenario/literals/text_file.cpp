@@ -5,6 +5,8 @@
 #include <fstream>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/utf8.hpp"
@@ -61,14 +63,14 @@ TextFile read_text_file(const std::string& path, TextEncoding encoding, std::siz
 std::optional<TextProblem> find_text_problem(std::string_view text, TextEncoding encoding, std::size_t most_bytes) {
   if (text.size() > most_bytes)
     return TextProblem{1, 1, "the file is larger than " + std::to_string(most_bytes >> 20) + " MiB"};
-  if (text.find('\0') != std::string_view::npos)
+  if (text.contains('\0'))
     return TextProblem{1, 1, "the file contains a zero byte, as UTF-16 and binary files do; save it as UTF-8 text"};
   const std::size_t broken = encoding == TextEncoding::utf8 ? find_invalid_utf8(text) : std::string_view::npos;
   if (broken == std::string_view::npos) return std::nullopt;
   const std::string_view before = text.substr(0, broken);
   const std::size_t line_start = before.rfind('\n') + 1;  // npos + 1 = 0
-  return TextProblem{static_cast<int>(std::count(before.begin(), before.end(), '\n')) + 1,
-                     static_cast<int>(broken - line_start) + 1, "this is not UTF-8 text; save it as UTF-8"};
+  return TextProblem{static_cast<int>(std::ranges::count(before, '\n')) + 1, static_cast<int>(broken - line_start) + 1,
+                     "this is not UTF-8 text; save it as UTF-8"};
 }
 
 std::string_view without_byte_order_mark(std::string_view text) {
@@ -77,8 +79,7 @@ std::string_view without_byte_order_mark(std::string_view text) {
 }
 
 std::string problem_text(const std::string& path, const TextProblem& problem) {
-  return printable_line(path) + ":" + std::to_string(problem.line) + ":" + std::to_string(problem.column) + ": " +
-         problem.message;
+  return fmt::format("{}:{}:{}: {}", printable_line(path), problem.line, problem.column, problem.message);
 }
 
 std::string similar_file_hint(const std::string& path) {
@@ -91,7 +92,7 @@ std::string similar_file_hint(const std::string& path) {
   for (fs::directory_iterator entry{folder / ".", error}, end; entry != end && others.size() < kMostEntries;
        entry.increment(error))
     others.push_back(entry->path().stem().string());
-  std::sort(others.begin(), others.end());
+  std::ranges::sort(others);
   if (const auto stem = nearest(stems.back(), others)) stems.push_back(*stem);
   for (const std::string& stem : stems)
     for (const std::string& extension : std::vector<std::string>{".yaml", ".yml", written.extension().string()})

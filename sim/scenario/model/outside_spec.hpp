@@ -48,12 +48,12 @@ struct OutsideSpec {
   std::shared_ptr<const OutsideSource> source;  // null if the scenario is only checked
 
   bool has_application(std::string_view name) const {
-    return std::any_of(applications.begin(), applications.end(),
-                       [name](const ApplicationSpec& application) { return application.name == name; });
+    return std::ranges::any_of(applications,
+                               [name](const ApplicationSpec& application) { return application.name == name; });
   }
   bool has_group(std::string_view name) const {
-    return std::any_of(applications.begin(), applications.end(), [name](const ApplicationSpec& application) {
-      return std::find(application.groups.begin(), application.groups.end(), name) != application.groups.end();
+    return std::ranges::any_of(applications, [name](const ApplicationSpec& application) {
+      return std::ranges::contains(application.groups, name);
     });
   }
 };

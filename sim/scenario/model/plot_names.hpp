@@ -47,7 +47,7 @@ inline constexpr std::array<PlotName, 25> kPlotNames{{
 
 /// Returns null for an unknown name.
 inline const PlotName* find_plot(std::string_view name) {
-  const auto* plot = std::find_if(kPlotNames.begin(), kPlotNames.end(), [&](PlotName row) { return row.name == name; });
+  const auto* plot = std::ranges::find_if(kPlotNames, [&](PlotName row) { return row.name == name; });
   return plot == kPlotNames.end() ? nullptr : plot;
 }
 

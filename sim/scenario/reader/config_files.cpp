@@ -60,8 +60,8 @@ class ConfigFiles {
       if (!item.is_text() && !item.is_map())
         diagnostics_.error(item.place, "each item in a list of settings must be a file name or a map of settings");
     }
-    const bool file = config.is_text() || std::any_of(config.items.begin(), config.items.end(),
-                                                      [](const Node& item) { return item.is_text(); });
+    const bool file =
+        config.is_text() || std::ranges::any_of(config.items, [](const Node& item) { return item.is_text(); });
     if (section == Section::broker && file) add_topic_defaults(map);
     config = std::move(map);
     return true;
@@ -94,9 +94,9 @@ class ConfigFiles {
       diagnostics_.warning({path, 1, 1}, "Kafka reads the byte order mark before " + in_quotes(first_key) +
                                              " as part of the name; save the file without a byte order mark");
     if (ignored.empty()) return;
-    std::string names;
-    for (std::size_t i = 0; i < std::min<std::size_t>(ignored.size(), 3); ++i)
-      names += (i == 0 ? "" : ", ") + in_quotes(ignored[i]);
+    std::vector<std::string> quoted;
+    for (std::size_t i = 0; i < std::min<std::size_t>(ignored.size(), 3); ++i) quoted.push_back(in_quotes(ignored[i]));
+    std::string names = joined(quoted, ", ");
     if (ignored.size() > 3) names += " and " + std::to_string(ignored.size() - 3) + " more";
     diagnostics_.warning(name.place, in_quotes(path) + ": Kafka ignores these unknown " +
                                          std::string(section_name(section)) + " settings: " + names);
@@ -117,14 +117,14 @@ class ConfigFiles {
   // Kafka's default is 1 partition with 1 replica, but a scenario's default has more replicas. A real broker's file
   // gets Kafka's default.
   void add_topic_defaults(Node& map) {
-    std::string missing;
+    std::vector<std::string> missing;
     for (const char* name : {"num.partitions", "default.replication.factor"}) {
       if (map.find(name) != nullptr) continue;
       put_setting(map, text_field(name, map.place, "1"));
-      missing += (missing.empty() ? "" : " and ") + in_quotes(name);
+      missing.push_back(in_quotes(name));
     }
     if (!missing.empty())
-      diagnostics_.warning(map.place, "the settings do not include " + missing +
+      diagnostics_.warning(map.place, "the settings do not include " + joined(missing, " and ") +
                                           ", so topics without their own value use Kafka's default of 1");
   }
 

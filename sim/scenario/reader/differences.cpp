@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
@@ -27,7 +28,7 @@ std::optional<std::string> node_text(const Node& node) {
   if (node.is_list()) {
     for (const Node& item : node.items) {
       if (!item.is_text()) return std::nullopt;
-      const bool has_words = item.text.find(' ') != std::string::npos;
+      const bool has_words = item.text.contains(' ');
       text += (text.empty() ? "" : node.items.size() == 2 ? " and " : has_words ? ", " : ",") + item.text;
     }
     if (text.empty()) text = "none";
@@ -40,7 +41,7 @@ std::optional<std::string> node_text(const Node& node) {
 // Adds the dotted path of every value below `node` that is not a map.
 void collect_paths(const Node& node, const std::string& path, std::vector<std::string>& paths) {
   if (!node.is_map()) {
-    if (std::find(paths.begin(), paths.end(), path) == paths.end()) paths.push_back(path);
+    if (!std::ranges::contains(paths, path)) paths.push_back(path);
     return;
   }
   for (const Field& field : node.fields)
@@ -104,7 +105,7 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
   if (section == "cluster")
     for (const Option& option : option_table()) {
       std::string dotted{option.path};
-      std::replace(dotted.begin(), dotted.end(), '/', '.');
+      std::ranges::replace(dotted, '/', '.');
       if (dotted == path && !option.fallback.empty()) return std::string{option.fallback};
     }
   if (section != "producers" && section != "consumers" && section != "pipelines" && section != "topics")
@@ -157,7 +158,7 @@ std::string short_path(const std::string& path) {
   // The user chooses the keys of these maps, so such a key means nothing alone.
   for (const char* map : {"racks.", "partition.", "fail.offsets."})
     if (const std::size_t at = ("." + path).rfind("." + std::string{map}); longest.empty() && at != std::string::npos)
-      if (path.find("config.") == std::string::npos) return path.substr(at);
+      if (!path.contains("config.")) return path.substr(at);
   return longest.empty() ? path.substr(path.rfind('.') + 1) : std::string{longest};
 }
 
@@ -189,30 +190,30 @@ class DifferenceTable {
   DifferenceTable(std::size_t count, bool brief) : count_{count}, brief_{brief} {}
 
   void row(const std::string& path, const std::vector<std::optional<std::string>>& values) {
-    const bool equal =
-        std::all_of(values.begin(), values.end(), [&](const auto& value) { return value == values.front(); });
+    const bool equal = std::ranges::all_of(values, [&](const auto& value) { return value == values.front(); });
     if (equal || is_unmodelled_key(path) || rows_.size() == kMaxDifferences) return;
     std::string name = short_path(path);
     // Two clients may differ in the same setting.
-    if (std::any_of(rows_.begin(), rows_.end(), [&](const Row& other) { return other.name == name; })) name = path;
+    if (std::ranges::any_of(rows_, [&](const Row& other) { return other.name == name; })) name = path;
     rows_.push_back({name, values});
   }
 
   std::string text(std::size_t column) const {
     const std::size_t baseline = baseline_column();
-    std::string text, absent;
+    std::vector<std::string> settings, absent;
     for (const Row& row : rows_) {
       const std::optional<std::string>& value = row.values[column];
       if (baseline != kNone && column != baseline && value == row.values[baseline]) continue;
       if (!brief_ && value.value_or("null") == "null") continue;  // a client lists only the keys that it has
       if (!value)
-        absent += (absent.empty() ? "" : " or ") + row.name;
+        absent.push_back(row.name);
       else if (!value->empty())
-        text += (text.empty() ? "" : ", ") + row.name + "=" + display_value(row.name, *value);
+        settings.push_back(row.name + "=" + display_value(row.name, *value));
     }
+    const std::string text = joined(settings, ", ");
     // An absent key is worth a mention only if nothing else tells the column from the others.
     if (absent.empty() || (!text.empty() && (baseline == kNone || baseline == column))) return text;
-    return text + (text.empty() ? "" : ", ") + "without " + absent;
+    return text + (text.empty() ? "" : ", ") + "without " + joined(absent, " or ");
   }
 
  private:
@@ -227,8 +228,8 @@ class DifferenceTable {
   std::size_t baseline_column() const {
     if (!brief_ || count_ < 3 || rows_.size() < 3) return kNone;
     for (std::size_t column = 0; column < count_; ++column)
-      if (std::all_of(rows_.begin(), rows_.end(), [&](const Row& row) {
-            return std::count(row.values.begin(), row.values.end(), row.values[column]) * 2 > std::ssize(row.values);
+      if (std::ranges::all_of(rows_, [&](const Row& row) {
+            return std::ranges::count(row.values, row.values[column]) * 2 > std::ssize(row.values);
           }))
         return column;
     return kNone;
@@ -279,9 +280,9 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
   }
   // The release has a default mode, so variants can differ in the mode without naming it.
   const auto in_kraft_mode = [](const Scenario& scenario) { return scenario.cluster.zookeeper == 0; };
-  const bool names_mode = std::any_of(scenarios.begin(), scenarios.end(), in_kraft_mode) &&
-                          !std::all_of(scenarios.begin(), scenarios.end(), in_kraft_mode) &&
-                          std::find(paths.begin(), paths.end(), "cluster.zookeeper") == paths.end();
+  const bool names_mode = std::ranges::any_of(scenarios, in_kraft_mode) &&
+                          !std::ranges::all_of(scenarios, in_kraft_mode) &&
+                          !std::ranges::contains(paths, "cluster.zookeeper");
   for (std::size_t i = 0; i < scenarios.size(); ++i) {
     std::string text = table.text(i);
     if (names_mode && !text.empty()) text += ", ";

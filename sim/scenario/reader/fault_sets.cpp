@@ -21,7 +21,7 @@ std::vector<std::string> with_fault_expanded(const std::vector<std::string>& set
       plain.push_back(set);
     } else if (const std::size_t line_end = set.find('\n'); line_end != std::string::npos) {
       const std::vector<std::string> changes = JsonValue::parse(set.substr(line_end + 1))[variant].strings();
-      plain.insert(plain.end(), changes.begin(), changes.end());
+      plain.append_range(changes);
     }
   }
   return plain;

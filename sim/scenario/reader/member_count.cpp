@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/limits.hpp"
 
@@ -55,8 +57,10 @@ bool resize_members(Diagnostics& diagnostics, Node& members, const Node& count) 
     const Field& model = *original->second;
     const Node* config = model.value.find("config");
     if (number > old_size && config != nullptr && config->find("group.instance.id") != nullptr)
-      return refuse("member " + std::to_string(number) + " would repeat the group.instance.id of member " + model.key +
-                    "; write the new members as a map, or replace the ids with 'static: true'");
+      return refuse(
+          fmt::format("member {} would repeat the group.instance.id of member {}; write the new members as a map, or "
+                      "replace the ids with 'static: true'",
+                      number, model.key));
     if (nodes += count_nodes(model.value); nodes > kMaxValues)
       return refuse("the members have too many overrides to repeat them; move the common ones to the group");
     fields.push_back({std::to_string(number), model.place, model.value});

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/member_count.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
@@ -330,9 +331,9 @@ void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting,
   if (inner.has_errors()) return;
   std::vector<std::string> paths = paths_of_key(root, setting.substr(0, equals));
   if (paths.size() > 1) {
-    std::string keys;
-    for (const std::string& path : paths) keys += (keys.empty() ? "" : ", ") + shortest_key(root, path);
-    diagnostics.error(place, "this key has several meanings here; write one of: " + keys);
+    std::vector<std::string> keys;
+    for (const std::string& path : paths) keys.push_back(shortest_key(root, path));
+    diagnostics.error(place, "this key has several meanings here; write one of: " + joined(keys, ", "));
     return;
   }
   const std::string path = std::move(paths.front());

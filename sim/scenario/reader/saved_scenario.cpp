@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/fault_sets.hpp"
@@ -16,7 +17,7 @@ namespace fs = std::filesystem;
 
 bool stays_in_folder(const fs::path& path) {
   return path.is_relative() &&
-         std::none_of(path.begin(), path.end(), [](const fs::path& part) { return part == ".." || part == "."; });
+         std::ranges::none_of(path, [](const fs::path& part) { return part == ".." || part == "."; });
 }
 
 // Replaces control characters, so that a file name contains no line break or escape sequence.
@@ -30,7 +31,7 @@ std::string sanitized_name(std::string name) {
 std::string unique_file_name(const fs::path& path, const std::vector<SavedFile>& files) {
   std::string name = sanitized_name(path.filename().string());
   const auto taken = [&] {
-    return std::any_of(files.begin(), files.end(), [&](const SavedFile& file) { return file.name == name; });
+    return std::ranges::any_of(files, [&](const SavedFile& file) { return file.name == name; });
   };
   while (taken()) name.insert(0, "other-");
   return name;
@@ -43,8 +44,7 @@ bool collect_sample_files(Node& node, const fs::path& folder, std::vector<SavedF
   if (node.is_text() && call && call->name == "empirical" && call->arguments.size() == 1) {
     const fs::path written = std::string{call->arguments.front()};
     const std::string source = (written.is_absolute() ? written : folder / written).string();
-    auto known =
-        std::find_if(files.begin(), files.end(), [&](const SavedFile& file) { return file.copy_of == source; });
+    auto known = std::ranges::find_if(files, [&](const SavedFile& file) { return file.copy_of == source; });
     if (known == files.end()) {
       const std::string name =
           stays_in_folder(written) ? sanitized_name(written.string()) : unique_file_name(written, files);
@@ -80,15 +80,14 @@ std::vector<SavedFile> files_to_save(const std::string& path, std::string_view t
     if (is_fault(set)) continue;
     const std::size_t start = set.find('=') + 1;
     const std::size_t key = is_varied(set) ? kVaryPrefix.size() : 0;
-    std::string values;
+    std::vector<std::string> values;
     for (const std::string& value : key > 0 ? split_values(set.substr(start)) : std::vector{set.substr(start)}) {
       Node node = parse_yaml("", value, ignored);
       const bool inlined = expand_config_file(ignored, set.substr(key, start - 1 - key), node, folder.string());
       const bool moved = collect_sample_files(node, folder, files) || inlined;
-      values +=
-          (values.empty() ? "" : ",") + (redact_values(node) || moved ? yaml_text(node, YamlStyle::one_line) : value);
+      values.push_back(redact_values(node) || moved ? yaml_text(node, YamlStyle::one_line) : value);
     }
-    set.erase(start).append(values);
+    set.erase(start).append(joined(values, ","));
   }
   return files;
 }

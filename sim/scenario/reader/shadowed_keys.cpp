@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
@@ -63,7 +64,7 @@ class ShadowedKeys {
     const auto is_group = [&](const Node& name) { return name.text == group.key || (id && name.text == id->text); };
     for (std::size_t i = 0; timeline != nullptr && !members.empty() && i < timeline->items.size(); ++i)
       if (const Node* join = timeline->items[i].find("join");
-          join != nullptr && (is_group(*join) || std::any_of(join->items.begin(), join->items.end(), is_group)))
+          join != nullptr && (is_group(*join) || std::ranges::any_of(join->items, is_group)))
         overrides.push_back(&timeline->items[i]);
     return overrides;
   }
@@ -71,7 +72,7 @@ class ShadowedKeys {
   void check_group(const Field& group) const {
     const std::vector<const Node*> members = overrides_of_members(group);
     const auto check = [&](const Field& field, const auto& overrides) {
-      if (is_from_option(field) && !members.empty() && std::all_of(members.begin(), members.end(), overrides))
+      if (is_from_option(field) && !members.empty() && std::ranges::all_of(members, overrides))
         report(field, "each member of " + in_quotes(group.key) + " has its own value; change it under 'members'");
     };
     for (const Field& field : group.value.fields) {
@@ -89,17 +90,17 @@ class ShadowedKeys {
     const Node* client = pipeline.find("client");
     const bool is_java = client == nullptr || client->text != "librdkafka";
     for (const Field& setting : fields_below(&pipeline, "config")) {
-      std::string owners;
+      std::vector<std::string> owners;
       bool applies = false;
       const auto check = [&](Section section, const char* own) {
         if (find_setting(section, setting.key) == nullptr) return;
         applies = applies || !has_key_below(pipeline, own, setting.key);
-        owners += (owners.empty() ? "" : " and ") + in_quotes(own);
+        owners.push_back(in_quotes(own));
       };
       check(is_java ? Section::consumer : Section::librdkafka_consumer, "consumer.config");
       check(is_java ? Section::producer : Section::librdkafka_producer, "producer.config");
       if (is_from_option(setting) && !applies && !owners.empty())
-        report(setting, "the pipeline has another value under " + owners + "; change it there");
+        report(setting, "the pipeline has another value under " + joined(owners, " and ") + "; change it there");
     }
   }
 
@@ -121,21 +122,20 @@ class ShadowedKeys {
                           (name.starts_with("num.") && (name.ends_with(".threads") || name.ends_with(".fetchers")));
     const auto has_own_value = [&](const Field& broker) { return broker.value.find(name) != nullptr; };
     return is_local && std::ssize(brokers) == scenario_.cluster.brokers && scenario_.cluster.added_brokers.empty() &&
-           std::all_of(brokers.begin(), brokers.end(), has_own_value);
+           std::ranges::all_of(brokers, has_own_value);
   }
 
   // Whether the run can have a topic that the file does not list, and that takes this default.
   bool reaches_other_topics(const std::string& name) const {
     const auto creates_topic = [](const Entry& entry) { return entry.is<verbs::CreateTopic>(); };
     if (!scenario_.automatic_topics.empty() || scenario_.outside || scenario_.mirror || root_.find("pipelines") ||
-        std::any_of(scenario_.timeline.begin(), scenario_.timeline.end(), creates_topic))
+        std::ranges::any_of(scenario_.timeline, creates_topic))
       return true;
     // Kafka's own topics have their own sizes and their own retention.
     if (name == "num.partitions" || name == "default.replication.factor" || name.starts_with("log.retention."))
       return false;
     const auto is_transactional = [](const ProducerSpec& producer) { return !producer.transactional_id.empty(); };
-    return !scenario_.consumers.empty() ||
-           std::any_of(scenario_.producers.begin(), scenario_.producers.end(), is_transactional);
+    return !scenario_.consumers.empty() || std::ranges::any_of(scenario_.producers, is_transactional);
   }
 
   bool each_topic_overrides(const std::string& name) const {
@@ -145,11 +145,11 @@ class ShadowedKeys {
     const auto overrides = [&](const Field& topic) {
       if (!key.empty()) return topic.value.find(key) != nullptr || topic.value.find("assignment") != nullptr;
       const std::span<const Field> config = fields_below(&topic.value, "config");
-      return std::any_of(config.begin(), config.end(),
-                         [&](const Field& own) { return takes_precedence(Section::topic, own.key, name); });
+      return std::ranges::any_of(config,
+                                 [&](const Field& own) { return takes_precedence(Section::topic, own.key, name); });
     };
     const std::span<const Field> topics = fields_below(&root_, "topics");
-    return !topics.empty() && std::all_of(topics.begin(), topics.end(), overrides) && !reaches_other_topics(name);
+    return !topics.empty() && std::ranges::all_of(topics, overrides) && !reaches_other_topics(name);
   }
 
   Diagnostics& diagnostics_;

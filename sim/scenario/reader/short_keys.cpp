@@ -82,7 +82,7 @@ bool has_one_topic(const Node& root) {
   if (topics == nullptr || topics->fields.size() != 1 || topics->fields.front().key.starts_with("__")) return false;
   const Node* timeline = root.find("timeline");
   const auto creates_topic = [](const Node& entry) { return entry.find("create_topic") != nullptr; };
-  return timeline == nullptr || std::none_of(timeline->items.begin(), timeline->items.end(), creates_topic);
+  return timeline == nullptr || std::ranges::none_of(timeline->items, creates_topic);
 }
 
 // A setting of topics can have a default with the same name in the cluster. Both then give the topics the value, unless

@@ -46,13 +46,12 @@ void IneffectiveOptions::add_variant(std::span<const std::string> varied, std::s
   for (std::size_t i = 0; i < varied.size(); ++i) {
     if (i == options_.size()) options_.push_back({assigned_key(varied[i])});
     const std::string start = varied_option_place(varied[i]).file + "=";
-    const auto found = std::find_if(findings.begin(), findings.end(), [&](const Diagnostic& finding) {
+    const auto found = std::ranges::find_if(findings, [&](const Diagnostic& finding) {
       return finding.no_effect && (finding.place.file + "=").starts_with(start);
     });
     // A map or a file of settings can have other keys that apply.
     const std::string_view value = std::string_view{varied[i]}.substr(options_[i].key.size() + 1);
-    const bool has_several_keys =
-        value.ends_with(".properties") || (value.starts_with('{') && value.find(',') != std::string_view::npos);
+    const bool has_several_keys = value.ends_with(".properties") || (value.starts_with('{') && value.contains(','));
     if (found == findings.end() || has_several_keys)
       options_[i].applies = true;
     else

@@ -59,7 +59,7 @@ std::string variant_name(const std::string& of_file, const VariedValues& values)
 
 std::string variant_of_file(const std::string& name) {
   const std::string first = name.substr(0, name.find(','));
-  return first.find('=') == std::string::npos ? first : "";
+  return !first.contains('=') ? first : "";
 }
 
 bool selects_variant(std::string_view wanted, std::string_view name) {

@@ -23,7 +23,7 @@ std::size_t end_of_plain_scalar(std::string_view line, std::size_t at, bool in_b
 
 // Whether the line seems to be inside a map in braces that began on an earlier line.
 bool continues_braces(std::string_view line) {
-  return line.ends_with(',') || std::count(line.begin(), line.end(), '}') > std::count(line.begin(), line.end(), '{');
+  return line.ends_with(',') || std::ranges::count(line, '}') > std::ranges::count(line, '{');
 }
 
 }  // namespace
@@ -36,7 +36,7 @@ std::vector<LineScalar> scalars_of(std::string_view line) {
     const char c = line[at];
     if (c == '{' || c == '[') open += c;
     if ((c == '}' || c == ']') && !open.empty()) open.pop_back();
-    if (std::string_view{" {}[],:"}.find(c) != std::string_view::npos || is_indicator(line, at, '-')) {
+    if (std::string_view{" {}[],:"}.contains(c) || is_indicator(line, at, '-')) {
       if (c != ' ') follows_key = c == ':' && !scalars.empty();
       ++at;
       continue;

@@ -5,10 +5,10 @@ namespace {
 
 // Whether the text after "write" is YAML, as in `16000`, `==` and `config: { acks: 1 }`.
 bool is_literal_advice(std::string_view text) {
-  if (text.find("...") != std::string_view::npos) return false;
+  if (text.contains("...")) return false;
   if (text.ends_with('}')) return text.find(": {") + 1 == text.find(' ');
   if (text.starts_with('"')) return text.ends_with('"');
-  return text.find_first_of("0123456789=<>!") == 0 && (text.find(' ') == std::string_view::npos || text.ends_with(')'));
+  return text.find_first_of("0123456789=<>!") == 0 && (!text.contains(' ') || text.ends_with(')'));
 }
 
 }  // namespace

@@ -4,7 +4,8 @@
 #include <string_view>
 #include <utility>
 
-#include "core/base/has_element.hpp"
+#include <fmt/format.h>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/literals/other_words.hpp"
@@ -52,7 +53,7 @@ std::size_t assignment_sign(std::string_view text) {
 
 // Converts `a=1 b=2` to `a: 1, b: 2`. The text must begin with an assignment.
 std::string as_fields(std::string_view text, bool in_braces) {
-  std::string fields;
+  std::vector<std::string> fields;
   while (!text.empty()) {
     const std::size_t sign = assignment_sign(text);
     std::size_t end = in_braces ? text.find_first_of(" ,;", sign) : kNowhere;
@@ -60,11 +61,10 @@ std::string as_fields(std::string_view text, bool in_braces) {
       end = text.find_first_of(" ,;", end + 1);
     const std::string_view value = trimmed(text.substr(0, end).substr(sign + 1));
     const char* quote = in_braces && value.find(',') != kNowhere && value.find_first_of("[\"'") != 0 ? "\"" : "";
-    fields.append(fields.empty() ? "" : ", ").append(trimmed(text.substr(0, sign))).append(": ");
-    fields.append(quote).append(value).append(quote);
+    fields.push_back(fmt::format("{}: {}{}{}", trimmed(text.substr(0, sign)), quote, value, quote));
     text = end == kNowhere ? "" : trimmed(text.substr(end + 1));
   }
-  return fields;
+  return joined(fields, ", ");
 }
 
 // Rewrites the assignments that stand where a key belongs. Returns whether the line has any, or is empty.
@@ -127,22 +127,24 @@ Rewrites thousands_separator(const ErrorSite& site) {
 Rewrites several_values(const ErrorSite& site) {
   const std::string value = site.text(site.value);
   if (value.find_first_of("=<>(") != kNowhere) return {};
-  std::string list, members, name;
+  std::vector<std::string> parts, members;
+  std::string name;
   for (std::string part : list_items(with_all_replaced(value, " and ", ","), ",&+\n")) {
     const NumberedName numbered = numbered_name(part);
     if (!numbered.name.empty()) name = numbered.name == "brokers" ? "broker" : numbered.name;
     if (!numbered.number.empty() && numbered.name != name) part = name + " " + numbered.number;
-    list += (list.empty() ? "" : ", ") + part;
+    parts.push_back(part);
     if (!numbered.number.empty() && name != "broker") part = name + "/" + numbered.number;
-    members += (members.empty() ? "" : ", ") + part;
+    members.push_back(part);
   }
+  const std::string list = joined(parts, ", ");
   if (list.find(',') == kNowhere) return {};
   if (site.key.empty() && site.scalar.bracket != '[') return {};
   const auto as_list = [&](const std::string& items, Rewrite::Kind kind) {
     return replacing(site, with_quotes(site.scalar, site.value), site.key.empty() ? items : "[" + items + "]", kind);
   };
   return {as_list(list, name == "broker" ? Rewrite::Kind::probable : Rewrite::Kind::partial),
-          as_list(members, Rewrite::Kind::possible)};
+          as_list(joined(members, ", "), Rewrite::Kind::possible)};
 }
 
 // A member is `billing/1`, a server is `broker 1`, and a partition is `orders-1`.
@@ -219,7 +221,7 @@ Rewrites choice_as_flag(const ErrorSite& site) {
     for (std::size_t i = 0; i < words.size(); ++i) {
       // A flag that is off means the other of two words, and otherwise the default.
       const std::string meant = is_on ? words[i] : words.size() == 2 ? words[1 - i] : std::string{option.fallback};
-      if (!has_element(words, meant) || (!is_on && meant == words[i])) continue;
+      if (!std::ranges::contains(words, meant) || (!is_on && meant == words[i])) continue;
       if (name_for_other_word(site.text(site.key), {words[i], words[i] + "." + key, key + "." + words[i],
                                                     words[i] + "up", words[i] + ".up"}))
         found.push_back(
@@ -312,9 +314,9 @@ std::vector<Rewrite> rewrites_at(const ErrorSite& site) {
         proposal_of_reader, number_separator, other_forms, metric_without_parentheses, quoted_value})
     for (Rewrite& rewrite : rule(site)) {
       // A probable rewrite explains the error better than the nearest name does.
-      const bool is_overruled = rewrite.kind == Rewrite::Kind::proposed &&
-                                std::any_of(rewrites.begin(), rewrites.end(),
-                                            [](const Rewrite& r) { return r.kind == Rewrite::Kind::probable; });
+      const bool is_overruled =
+          rewrite.kind == Rewrite::Kind::proposed &&
+          std::ranges::any_of(rewrites, [](const Rewrite& r) { return r.kind == Rewrite::Kind::probable; });
       if (!rewrite.edits.empty() && !is_overruled) rewrites.push_back(std::move(rewrite));
     }
   return rewrites;

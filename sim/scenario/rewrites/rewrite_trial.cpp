@@ -5,6 +5,8 @@
 #include <optional>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/rewrites/message_parts.hpp"
 #include "sim/scenario/rewrites/rewrite_table.hpp"
@@ -88,10 +90,9 @@ class RewriteTrial {
                                   const std::vector<Diagnostic>& syntax) const {
     if (found.severity != Diagnostic::Severity::error) return std::nullopt;
     if (found.place.file == written_.file && found.place.line > 0 && first_set_ > 0)
-      return TextError{
-          std::min(static_cast<std::size_t>(found.place.line), first_set_) - 1,
-          static_cast<std::size_t>(std::max(found.place.column, 1) - 1), found.message,
-          std::any_of(syntax.begin(), syntax.end(), [&](const Diagnostic& d) { return d.place == found.place; })};
+      return TextError{std::min(static_cast<std::size_t>(found.place.line), first_set_) - 1,
+                       static_cast<std::size_t>(std::max(found.place.column, 1) - 1), found.message,
+                       std::ranges::any_of(syntax, [&](const Diagnostic& d) { return d.place == found.place; })};
     for (std::size_t line = first_set_; line < attempt.lines.size(); ++line) {
       if (found.place.file != "--set " + redacted_set(set_of(attempt, line))) continue;
       // An error in a --set has no column, so the text that the message quotes gives it.
@@ -134,7 +135,7 @@ class RewriteTrial {
     };
     if (span.touches(error.column))
       return std::none_of(first, last, is_same) ||
-             span.in(attempt.lines[error.line]).find(parts_of_message(error.message).subject) != std::string::npos;
+             span.in(attempt.lines[error.line]).contains(parts_of_message(error.message).subject);
     const auto site = site_of(attempt.lines, error);
     if (!is_new || !site || site->item.begin > span.end) return false;
     // The item includes the bracket that opens its list or map.
@@ -195,10 +196,10 @@ class RewriteTrial {
     const std::string &before = original_.lines[line], &after = attempt.lines[line];
     const KeptEnds kept = attempt.changes.at(line);
     const std::string old = kept.between(before).in(before), shown_old = redacted_text(old);
-    if (redacted_text(before).find(shown_old) == std::string::npos) return {};
+    if (!redacted_text(before).contains(shown_old)) return {};
     std::string shown = line < first_set_ ? redacted_text(kept.between(after).in(after))
                                           : with_first_replaced(redacted_text(after), ": ", "=");
-    if (shown_old != old && shown.find(" ...") != std::string::npos) shown.resize(shown.find(" ...") + 4);
+    if (shown_old != old && shown.contains(" ...")) shown.resize(shown.find(" ...") + 4);
     return {in_quotes(shown), in_quotes(shown_old)};
   }
 
@@ -225,10 +226,10 @@ class RewriteTrial {
     const bool is_private = redacted_text(original_.lines[line]) != original_.lines[line];
     if (is_private || !attempt.has_progress || (next.is_guess && next.proposal == parts.proposal))
       return parts.is_guess ? with_nearest_name(parts) : "";
-    return (parts.proposal.empty() ? parts.problem : parts.without_proposal) + "; " +
-           shown_change(attempt, line).first + " gives another error" +
-           (obstacle.line == line ? "" : " in line " + std::to_string(obstacle.line + 1)) + ": " +
-           next.without_proposal;
+    return fmt::format(
+        "{}; {} gives another error{}: {}", parts.proposal.empty() ? parts.problem : parts.without_proposal,
+        shown_change(attempt, line).first, obstacle.line == line ? "" : " in line " + std::to_string(obstacle.line + 1),
+        next.without_proposal);
   }
 
   const WrittenScenario& written_;

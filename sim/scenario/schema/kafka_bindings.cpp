@@ -4,6 +4,8 @@
 #include <limits>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "core/broker/channels.hpp"
 #include "core/group/assignor/assignor.hpp"
 #include "sim/common/util/strings.hpp"
@@ -355,11 +357,11 @@ SettingValues setting_values(const TopicConfig& config) {
 
 SettingValues other_setting_values(const TopicConfig& config) {
   const auto replicas_text = [](const ThrottledReplicas& replicas) {
-    std::string text = replicas.all ? "*" : "";
+    std::vector<std::string> items;
+    if (replicas.all) items.emplace_back("*");
     for (const auto& [partition, brokers] : replicas.brokers)
-      for (const BrokerId broker : brokers)
-        text += (text.empty() ? "" : ",") + std::to_string(partition) + ":" + std::to_string(broker.value());
-    return text;
+      for (const BrokerId broker : brokers) items.push_back(fmt::format("{}:{}", partition, broker.value()));
+    return joined(items, ",");
   };
   const char* policy = !config.compacts ? config.deletes ? "delete" : ""
                        : config.deletes ? "compact,delete"
@@ -391,9 +393,7 @@ SettingValues java_setting_values(const ConsumerConfig& config) {
                                                  : "by_duration:" + iso_duration(config.auto_offset_reset_duration)},
                        {"isolation.level", config.read_committed ? "read_committed" : "read_uncommitted"},
                        {"metadata.recovery.strategy", recovery_strategy(config.client)}};
-  std::string assignors;
-  for (const std::string& one : config.partition_assignment_strategy) assignors += (assignors.empty() ? "" : ",") + one;
-  values.emplace_back("partition.assignment.strategy", assignors);
+  values.emplace_back("partition.assignment.strategy", joined(config.partition_assignment_strategy, ","));
   if (!config.group_instance_id.empty()) values.emplace_back("group.instance.id", config.group_instance_id);
   if (!config.client_rack.empty()) values.emplace_back("client.rack", config.client_rack);
   add_values(values, config, Section::consumer);

@@ -364,7 +364,7 @@ std::vector<SettingConflict> finalize_librdkafka(ConsumerConfig& config) {
     conflicts.push_back(
         {{"max.poll.interval.ms", "session.timeout.ms"}, "max.poll.interval.ms must be at least session.timeout.ms"});
   const std::vector<std::string>& assignors = config.partition_assignment_strategy;
-  const auto cooperative = std::count(assignors.begin(), assignors.end(), "cooperative-sticky");
+  const auto cooperative = std::ranges::count(assignors, "cooperative-sticky");
   if (cooperative > 0 && cooperative < std::ssize(assignors))
     conflicts.push_back({{"partition.assignment.strategy"},
                          "partition.assignment.strategy cannot mix cooperative-sticky with eager assignors"});

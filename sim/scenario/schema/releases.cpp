@@ -4,6 +4,8 @@
 #include <expected>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/hints.hpp"
 
@@ -92,8 +94,8 @@ std::expected<Release, std::string> read_release(std::string_view text) {
     const Release exact{last.major_number, last.minor_number, static_cast<std::uint8_t>(numbers[2])};
     if (numbers[2] <= last.patch_number) return exact;
     if (last.major_number > 0) return last;  // before 1.0, the third number names a feature release
-    return std::unexpected(in_quotes(text) + " is not a known Kafka release; write " + std::to_string(numbers[0]) +
-                           "." + std::to_string(numbers[1]) + " for that series");
+    return std::unexpected(fmt::format("{} is not a known Kafka release; write {}.{} for that series", in_quotes(text),
+                                       numbers[0], numbers[1]));
   }
   return std::unexpected(in_quotes(text) +
                          " is not a Kafka release that the simulator has; write 0.10, 0.11, 1.0, 1.1, 2.0 to 2.8, "
@@ -120,16 +122,16 @@ KafkaSetting setting_in(Release release, const KafkaSetting& setting) {
 }
 
 std::string missing_feature(Release release, std::string_view feature, Release since) {
-  return "Kafka " + release_name(release) + " has no " + std::string{feature} + "; that needs 'kafka: \"" +
-         release_name(since) + "\"' or newer";
+  return fmt::format("Kafka {} has no {}; that needs 'kafka: \"{}\"' or newer", release_name(release), feature,
+                     release_name(since));
 }
 
 std::string missing_setting(Release release, Section section, std::string_view name, std::string_view value) {
   for (const NewerValue& row : kNewerValues)
-    if (release < row.since && row.section == section && row.name == name && has_part(lower_case(value), row.part))
+    if (release < row.since && row.section == section && row.name == name && lower_case(value).contains(row.part))
       return missing_feature(release, row.feature, row.since);
   if (name == "cleanup.policy" || name == "log.cleanup.policy") {
-    if ((value.empty() || value.find(',') != std::string_view::npos) && release < Release{0, 10, 1})
+    if ((value.empty() || value.contains(',')) && release < Release{0, 10, 1})
       return missing_feature(release, "list of policies in " + in_quotes(name), {0, 10, 1});
   }
   if (!is_newer_setting(release, section, name)) return {};

@@ -45,8 +45,8 @@ bool looks_like_setting(Section section, std::string_view name, std::string_view
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' ||
            c == '-';
   };
-  if (value.empty() || value.front() == '=' || !std::all_of(name.begin(), name.end(), is_name_part)) return false;
-  return name.find('.') != std::string_view::npos || was_removed(name) || nearest(name, setting_names(section));
+  if (value.empty() || value.front() == '=' || !std::ranges::all_of(name, is_name_part)) return false;
+  return name.contains('.') || was_removed(name) || nearest(name, setting_names(section));
 }
 
 bool is_listener_setting(std::string_view name) { return name.starts_with("listener.name."); }

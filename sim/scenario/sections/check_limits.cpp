@@ -177,8 +177,7 @@ class ScenarioCounter {
       grow("__transaction_state", config.transaction_state_log_num_partitions,
            config.transaction_state_log_replication_factor,
            place_of_path(root_, {"cluster", "config", "transaction.state.log.num.partitions"}));
-    if (std::any_of(scenario_.consumers.begin(), scenario_.consumers.end(),
-                    [](const GroupSpec& group) { return group.share(); }))
+    if (std::ranges::any_of(scenario_.consumers, [](const GroupSpec& group) { return group.share(); }))
       grow("__share_group_state", config.share.state_topic_num_partitions, config.share.state_topic_replication_factor,
            place_of_path(root_, {"cluster", "config", "share.coordinator.state.topic.num.partitions"}));
   }

@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
@@ -15,8 +17,8 @@ namespace {
 void report_conflicts(Context& context, const UserSettings& user, const Place& place,
                       const std::vector<SettingConflict>& conflicts) {
   for (const SettingConflict& conflict : conflicts) {
-    const auto written = std::find_if(conflict.names.begin(), conflict.names.end(),
-                                      [&user](std::string_view name) { return user.has(name); });
+    const auto written =
+        std::ranges::find_if(conflict.names, [&user](std::string_view name) { return user.has(name); });
     // A conflict among inherited settings has been reported where they were written.
     if (written != conflict.names.end())
       context.error(user.place(*written, place), conflict.text + ": librdkafka refuses to create the client");
@@ -112,9 +114,9 @@ bool report_foreign_setting(Context& context, const Field& field, Section sectio
   const Section other_role = role == Section::producer ? Section::consumer : Section::producer;
   const bool of_java = find_setting(role, field.key) != nullptr;
   if (find_setting(section_of(other_role, ClientKind::librdkafka), field.key) != nullptr) {
-    context.warning(field.place, name + " is a " + std::string{section_name(other_role)} +
-                                     " setting in librdkafka, so this " + std::string{section_name(role)} +
-                                     " ignores it" + (of_java ? advice_for_librdkafka(role, field.key) : ""));
+    context.warning(field.place, fmt::format("{} is a {} setting in librdkafka, so this {} ignores it{}", name,
+                                             section_name(other_role), section_name(role),
+                                             of_java ? advice_for_librdkafka(role, field.key) : ""));
     return true;
   }
   if (of_java)
@@ -158,7 +160,7 @@ void check_heartbeats(Context& context, const UserSettings& user, const Consumer
   const std::vector<std::string>& assignors = config.partition_assignment_strategy;
   if (config.group_protocol == GroupProtocol::consumer)
     reject("group.protocol", "the consumer protocol", "classic");
-  else if (std::count(assignors.begin(), assignors.end(), "cooperative-sticky") == std::ssize(assignors))
+  else if (std::ranges::count(assignors, "cooperative-sticky") == std::ssize(assignors))
     reject("partition.assignment.strategy", "cooperative rebalancing", "roundrobin");
 }
 

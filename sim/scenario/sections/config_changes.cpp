@@ -150,10 +150,8 @@ void check_changed_settings(Context& context, const Scenario& scenario) {
   for (const Entry& entry : scenario.timeline)
     if (context.changed_settings.contains({entry.place.line, entry.place.column})) entries.push_back(&entry);
   // The entries are sorted by time only if all have a fixed time. Otherwise the order of the file is used.
-  if (std::all_of(entries.begin(), entries.end(),
-                  [](const Entry* entry) { return entry->when.kind == When::Kind::at; }))
-    std::stable_sort(entries.begin(), entries.end(),
-                     [](const Entry* a, const Entry* b) { return a->when.at.low < b->when.at.low; });
+  if (std::ranges::all_of(entries, [](const Entry* entry) { return entry->when.kind == When::Kind::at; }))
+    std::ranges::stable_sort(entries, [](const Entry* a, const Entry* b) { return a->when.at.low < b->when.at.low; });
   SettingChanges changes{context, scenario};
   for (const Entry* entry : entries) {
     std::set<std::string> seen;

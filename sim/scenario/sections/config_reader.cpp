@@ -42,9 +42,10 @@ void sum_up(Context& context, const std::vector<const Field*>& fields) {
                           " is a valid Kafka setting, but it is not modelled and has no effect (see docs/accuracy.md)");
     return;
   }
-  std::string names;
+  std::vector<std::string> quoted;
   const std::size_t shown = std::min<std::size_t>(fields.size(), 3);
-  for (std::size_t i = 0; i < shown; ++i) names += (i == 0 ? "" : ", ") + in_quotes(fields[i]->key);
+  for (std::size_t i = 0; i < shown; ++i) quoted.push_back(in_quotes(fields[i]->key));
+  std::string names = joined(quoted, ", ");
   if (shown < fields.size()) names += " and " + std::to_string(fields.size() - shown) + " more";
   context.no_effect(
       fields.front()->place,
@@ -91,9 +92,9 @@ void unknown_setting(Context& context, const Field& field, Section section) {
 std::optional<std::string> setting_text(Context& context, const Field& field, const KafkaSetting& setting) {
   if (field.value.is_text()) return field.value.text;
   if (field.value.is_list() && setting.type == SettingType::list) {
-    std::string joined;
-    for (const Node* item : sound_items(context, field.value)) joined += (joined.empty() ? "" : ",") + item->text;
-    return joined;
+    std::vector<std::string> items;
+    for (const Node* item : sound_items(context, field.value)) items.push_back(item->text);
+    return joined(items, ",");
   }
   const std::string found = field.value.kind == Node::Kind::nothing
                                 ? " has no value"

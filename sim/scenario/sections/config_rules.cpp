@@ -6,6 +6,8 @@
 #include <iterator>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "core/base/invariant.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -168,9 +170,9 @@ bool cannot_be_created(Context& context, const std::string& topic, const std::st
     return false;
   }
   context.warning(places.empty() ? context.cluster_settings.place(setting, {}) : places.front(),
-                  in_quotes(setting) + " is above the number of brokers, " + std::to_string(context.brokers) + ": " +
-                      topic + " cannot be created (INVALID_REPLICATION_FACTOR). FindCoordinator returns " +
-                      "COORDINATOR_NOT_AVAILABLE, so " + effect);
+                  fmt::format("{} is above the number of brokers, {}: {} cannot be created "
+                              "(INVALID_REPLICATION_FACTOR). FindCoordinator returns COORDINATOR_NOT_AVAILABLE, so {}",
+                              in_quotes(setting), context.brokers, topic, effect));
   return true;
 }
 

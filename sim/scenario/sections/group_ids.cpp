@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "core/protocol/catalogue.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -33,9 +35,10 @@ void add_application(Context& context, const Place& place, GroupSpec entry, Grou
                              "; it needs members that subscribe, without 'share', 'assign' or 'group: random'");
   if (!group.applications.empty()) {
     if (const std::string_view key = differing_key(group, entry); !key.empty())
-      context.error(place, "the applications of one group need the same " + std::string{key} + ", but " +
-                               in_quotes(entry.name) + " differs from " + in_quotes(group.applications.front().name) +
-                               "; give both the same value");
+      context.error(
+          place, fmt::format(
+                     "the applications of one group need the same {}, but {} differs from {}; give both the same value",
+                     key, in_quotes(entry.name), in_quotes(group.applications.front().name)));
     if (entry.prototype.deduplicate != Deduplicate::none || group.prototype.deduplicate != Deduplicate::none)
       context.error(place, "applications that share a group cannot have 'deduplicate'; remove that key");
   }
@@ -63,7 +66,7 @@ std::string group_named_by(const Entry& entry) {
 void check_timeline_of(Context& context, const GroupSpec& group, const std::vector<Entry>& timeline) {
   const auto is_group = [&group](const Target& target) { return target.name == group.name; };
   for (const Entry& entry : timeline) {
-    const bool joins = entry.is<verbs::Join>() && std::any_of(entry.targets.begin(), entry.targets.end(), is_group);
+    const bool joins = entry.is<verbs::Join>() && std::ranges::any_of(entry.targets, is_group);
     if (joins && group.has_random_id)
       context.error(entry.place,
                     "with 'group: random', a further member would be a group by itself; write another "

@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/releases.hpp"
 
@@ -40,10 +42,10 @@ std::vector<Violation> exceeded_limits(const UserSettings& user, const ConsumerG
     const Duration limit = too_small ? broker.*setting.minimum : broker.*setting.maximum;
     const std::string limit_name =
         (too_small ? "group.consumer.min." : "group.consumer.max.") + std::string{setting.name};
-    violations.push_back({user.place(name, {}), in_quotes(name) + " must be at " + (too_small ? "least " : "most ") +
-                                                    std::to_string(limit / 1ms) +
-                                                    ", or the brokers reject it; to allow it, set " + limit_name +
-                                                    " in cluster.config"});
+    violations.push_back(
+        {user.place(name, {}),
+         fmt::format("{} must be at {}{}, or the brokers reject it; to allow it, set {} in cluster.config",
+                     in_quotes(name), too_small ? "least " : "most ", limit / 1ms, limit_name)});
   }
   return violations;
 }
@@ -70,7 +72,7 @@ void warn_of_rejection(Context& context, const UserSettings& user, const std::st
     context.warning(user.place("group.remote.assignor", {}),
                     "the coordinator has only the assignors uniform and range, so poll() throws "
                     "UnsupportedAssignorException");
-  else if (std::find(assignors.begin(), assignors.end(), assignor) == assignors.end())
+  else if (!std::ranges::contains(assignors, assignor))
     context.warning(user.place("group.remote.assignor", {}),
                     "group.consumer.assignors in cluster.config does not contain " + assignor +
                         ", so the coordinator rejects the member with UNSUPPORTED_ASSIGNOR");
@@ -113,9 +115,9 @@ void check_group_settings(Context& context, const UserSettings& user, const Cons
   if ((has_session || user.has("consumer.heartbeat.interval.ms")) &&
       effective.heartbeat_interval >= effective.session_timeout)
     context.error(user.place(has_session ? "consumer.session.timeout.ms" : "consumer.heartbeat.interval.ms", {}),
-                  "consumer.heartbeat.interval.ms (" + std::to_string(effective.heartbeat_interval / 1ms) +
-                      ") must be below consumer.session.timeout.ms (" +
-                      std::to_string(effective.session_timeout / 1ms) + "), or the brokers reject the setting");
+                  fmt::format("consumer.heartbeat.interval.ms ({}) must be below consumer.session.timeout.ms ({}), or "
+                              "the brokers reject the setting",
+                              effective.heartbeat_interval / 1ms, effective.session_timeout / 1ms));
 }
 
 void reject_group_settings(Context& context, const UserSettings& user) {

@@ -4,7 +4,6 @@
 #include <string>
 #include <string_view>
 
-#include "core/base/has_element.hpp"
 #include "sim/scenario/literals/topic_pattern.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/machine_verbs.hpp"
@@ -23,9 +22,8 @@ class KnownDifferences {
       warn(scenario_.mirror->place, "the mirror follows MirrorMaker 2 of Kafka " + release_name(kDefaultRelease) +
                                         ", because 'kafka' does not apply to it. Other releases save and translate "
                                         "offsets differently");
-    const bool unclean = std::any_of(scenario_.topics.begin(), scenario_.topics.end(), [](const TopicSpec& topic) {
-      return topic.config.unclean_leader_election_enable;
-    });
+    const bool unclean = std::ranges::any_of(
+        scenario_.topics, [](const TopicSpec& topic) { return topic.config.unclean_leader_election_enable; });
     for (const Entry& entry : scenario_.timeline)
       if (entry.is<verbs::LoseData>() && !unclean)
         warn_before(
@@ -77,8 +75,8 @@ class KnownDifferences {
     const TopicPattern prefix{"(?:" + member.pattern + ").+"};
     std::int64_t budget = context_.usage.left(InputLimit::pattern_work);
     for (const TopicSpec& topic : scenario_.topics)
-      if (prefix.problem().empty() && !has_element(member.topics, topic.name) && prefix.matches(topic.name, budget) &&
-          budget >= 0)
+      if (prefix.problem().empty() && !std::ranges::contains(member.topics, topic.name) &&
+          prefix.matches(topic.name, budget) && budget >= 0)
         return warn(group.place, "with a leading ^, librdkafka also subscribes to '" + topic.name +
                                      "', because the pattern matches the start of that name. Here it must match the "
                                      "whole name");
@@ -87,8 +85,7 @@ class KnownDifferences {
  private:
   template <class Verb>
   bool has_entry() const {
-    return std::any_of(scenario_.timeline.begin(), scenario_.timeline.end(),
-                       [](const Entry& entry) { return entry.is<Verb>(); });
+    return std::ranges::any_of(scenario_.timeline, [](const Entry& entry) { return entry.is<Verb>(); });
   }
 
   // TCP keeps the bytes that are not acknowledged in the send buffer, and sends no more than the receiver has room for.
@@ -110,7 +107,7 @@ class KnownDifferences {
   void check_leaderless_topics(const ProducerSpec& producer) const {
     for (const TopicSpec& topic : scenario_.topics)
       if ((topic.assignment.empty() ? topic.replication_factor : std::ssize(topic.assignment.front())) == 1 &&
-          has_element(producer.topics, topic.name) && !scenario_.timeline.empty())
+          std::ranges::contains(producer.topics, topic.name) && !scenario_.timeline.empty())
         return warn(producer.place,
                     "'" + topic.name +
                         "' has one replica. sarama sends records without a key only to partitions with a leader, "
@@ -120,7 +117,7 @@ class KnownDifferences {
   void check_idle_fetch_loops(const GroupSpec& group) const {
     std::int64_t partitions = 0;
     for (const TopicSpec& topic : scenario_.topics)
-      if (has_element(group.topics, topic.name))
+      if (std::ranges::contains(group.topics, topic.name))
         partitions += topic.assignment.empty() ? topic.partitions : std::ssize(topic.assignment);
     if (scenario_.cluster.brokers > 1 && partitions < scenario_.cluster.brokers * std::ssize(group.members))
       warn(group.place,
@@ -129,7 +126,7 @@ class KnownDifferences {
   }
 
   bool may_lose_all_records(const ProducerSpec& producer) const {
-    const auto writes = [&](const std::string& topic) { return has_element(producer.topics, topic); };
+    const auto writes = [&](const std::string& topic) { return std::ranges::contains(producer.topics, topic); };
     for (const TopicSpec& topic : scenario_.topics)
       if (writes(topic.name) && topic.config.retention < scenario_.duration.value_or(1h)) return true;
     for (const Entry& entry : scenario_.timeline)

@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <map>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -42,10 +44,10 @@ void warn_of_small_buffers(Context& context, const Scenario& scenario) {
       partitions += round_robin ? partitions_of[topic] : std::min(partitions_of[topic], producer.key.keys);
     const std::int64_t batches = config.buffer_memory / config.batch_size;
     if (partitions <= std::max(batches, kManyPartitions)) continue;
-    context.warning(producer.place, "this producer writes to up to " + std::to_string(partitions) +
-                                        " partitions, but buffer.memory holds only " + std::to_string(batches) +
-                                        " batches of batch.size, so send() can block; raise buffer.memory or lower "
-                                        "batch.size");
+    context.warning(producer.place,
+                    fmt::format("this producer writes to up to {} partitions, but buffer.memory holds only {} batches "
+                                "of batch.size, so send() can block; raise buffer.memory or lower batch.size",
+                                partitions, batches));
   }
 }
 

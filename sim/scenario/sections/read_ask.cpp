@@ -1,6 +1,8 @@
 // Reads the section `ask`: the multiple-choice questions that `kafkasim drill` asks before it shows a run.
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -18,8 +20,7 @@ void read_answer(Context& context, const Node& item, bool applies, std::vector<A
     return;
   }
   const Field& field = item.fields.front();
-  const bool duplicate =
-      std::any_of(answers.begin(), answers.end(), [&](const AnswerSpec& other) { return other.text == field.key; });
+  const bool duplicate = std::ranges::any_of(answers, [&](const AnswerSpec& other) { return other.text == field.key; });
   if (duplicate) context.error(field.place, "the answer " + in_quotes(field.key) + " is listed twice");
   if (field.value.kind == Node::Kind::nothing)
     context.error(field.place, "the answer " + in_quotes(field.key) + " has no condition");
@@ -36,7 +37,7 @@ void check_names(Context& context, const SectionReader& section, const AskSpec& 
                   "no timeline entry has the id " + in_quotes(ask.until) + hint(ask.until, keys_of(context.ids)));
   std::vector<std::string> variants;
   for (const Field* variant : context.variants) variants.push_back(variant->key);
-  if (!ask.variant.empty() && std::find(variants.begin(), variants.end(), ask.variant) == variants.end())
+  if (!ask.variant.empty() && !std::ranges::contains(variants, ask.variant))
     section.error("variant", "unknown variant " + in_quotes(ask.variant) +
                                  (variants.empty() ? "; the scenario has none" : hint(ask.variant, variants)));
 }
@@ -59,8 +60,8 @@ AskSpec read_question(Context& context, const Node& node) {
   if (answers == nullptr) return ask;
   const std::vector<Node>& items = answers->value.items;
   if (!answers->value.is_list() || items.size() < kMinAnswers || items.size() > kMaxAnswers) {
-    section.error("answers", "'answers' must be a list of " + std::to_string(kMinAnswers) + " to " +
-                                 std::to_string(kMaxAnswers) + " answers, each with a condition");
+    section.error("answers", fmt::format("'answers' must be a list of {} to {} answers, each with a condition",
+                                         kMinAnswers, kMaxAnswers));
     return ask;
   }
   for (const Node* item : sound_items(context, answers->value))

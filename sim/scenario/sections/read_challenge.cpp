@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <memory>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/model/challenge.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
@@ -14,8 +16,8 @@ constexpr std::size_t kMaxChallengeCauses = 3;
 void require_challenge_keys(const SectionReader& section, std::initializer_list<const char*> keys) {
   for (const char* key : keys)
     if (!section.wrote(key))
-      section.error(key, section.shown() + " needs the key " + in_quotes(key) + ", such as " + key + ": " +
-                             std::string{section.option(key)->example});
+      section.error(key, fmt::format("{} needs the key {}, such as {}: {}", section.shown(), in_quotes(key), key,
+                                     section.option(key)->example));
 }
 
 void read_challenge_causes(Context& context, const Node& node, ChallengeSpec& challenge) {
@@ -37,7 +39,7 @@ void read_repairs(Context& context, const Node& repairs, ChallengeSpec& challeng
   for (std::size_t i = 1; i < context.variants.size(); ++i) names.push_back(context.variants[i]->key);
   if (repairs.fields.empty()) context.error(repairs.place, "a challenge needs at least one repair");
   for (const Field& field : repairs.fields) {
-    if (std::find(names.begin(), names.end(), field.key) == names.end())
+    if (!std::ranges::contains(names, field.key))
       context.error(field.place, in_quotes(field.key) + " must be one of the variants after the first, which shows " +
                                      "the harm" + hint(field.key, names));
     const SectionReader section{context, field.value, "challenge/repairs/*", "challenge.repairs." + field.key};

@@ -21,7 +21,7 @@ std::optional<std::string> read_sink_topic(Context& context, const Node& node, c
                                   "; add it under 'topics', such as " + node.text + ": {}");
     return std::nullopt;
   }
-  if (std::find(member.topics.begin(), member.topics.end(), node.text) != member.topics.end()) {
+  if (std::ranges::contains(member.topics, node.text)) {
     context.error(node.place, "the group consumes " + in_quotes(node.text) +
                                   ", so failed records would loop; send them to a separate topic");
     return std::nullopt;
@@ -47,7 +47,7 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
   const std::string word{trimmed(text.substr(0, bracket))};
   std::vector<std::string> words;
   for (const auto& [name, then] : kFailureWords) words.push_back(name);
-  const auto found = std::find(words.begin(), words.end(), word);
+  const auto found = std::ranges::find(words, word);
   const bool names_topic = bracket != std::string_view::npos;
   if (found == words.end() || (names_topic && (word != "dead_letter" || text.back() != ')'))) {
     const std::string suggestion = hint(word, words);
@@ -113,8 +113,8 @@ void read_retry_topics(Context& context, const Node& list, const MemberSpec& mem
     const auto name = read_sink_topic(context, *topic, member);
     if (!name) continue;
     retry.topic = *name;
-    const bool duplicate = std::any_of(failure.retry_topics.begin(), failure.retry_topics.end(),
-                                       [&](const RetryTopic& other) { return other.topic == retry.topic; });
+    const bool duplicate =
+        std::ranges::any_of(failure.retry_topics, [&](const RetryTopic& other) { return other.topic == retry.topic; });
     if (duplicate)
       context.error(topic->place,
                     in_quotes(retry.topic) + " is already a retry topic; each attempt needs its own topic");
@@ -134,7 +134,7 @@ void check_failure(Context& context, const SectionReader& section, const Failure
   if (failure.then != OnRecordFailure::retry_topics && !failure.retry_topics.empty())
     section.error("then", "'retry_topics' is used only with 'then: retry_topics'; remove 'then' or 'retry_topics'");
   const Node* then = section.text("then");
-  const bool names_topic = then != nullptr && then->text.find('(') != std::string::npos;  // the topic may be invalid
+  const bool names_topic = then != nullptr && then->text.contains('(');  // the topic may be invalid
   if (failure.then == OnRecordFailure::dead_letter && failure.dead_letter.empty() && !names_topic)
     section.error("then", "'then: dead_letter' needs a topic, such as dead_letter(orders-dlt)");
   if (section.has("dead_letter") && failure.then != OnRecordFailure::dead_letter &&
@@ -256,8 +256,7 @@ void read_slow_records(Context& context, const SectionReader& consumer, bool has
 
 void subscribe_to_retries(MemberSpec& member) {
   for (const RetryTopic& retry : member.failure.retry_topics)
-    if (std::find(member.topics.begin(), member.topics.end(), retry.topic) == member.topics.end())
-      member.topics.push_back(retry.topic);
+    if (!std::ranges::contains(member.topics, retry.topic)) member.topics.push_back(retry.topic);
 }
 
 void check_record_work(const SectionReader& section, const MemberSpec& member) {

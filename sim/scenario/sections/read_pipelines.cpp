@@ -79,7 +79,7 @@ void read_input_and_output(Context& context, const SectionReader& section, Pipel
   if (names.empty() && !section.wrote("from"))
     section.error("from", section.shown() + " needs 'from': the input topics");
   for (const Node* name : names) {
-    if (use_topic(context, *name) && std::find(from.begin(), from.end(), name->text) != from.end())
+    if (use_topic(context, *name) && std::ranges::contains(from, name->text))
       context.error(name->place, in_quotes(name->text) + " is listed twice");
     from.push_back(name->text);
   }
@@ -89,7 +89,7 @@ void read_input_and_output(Context& context, const SectionReader& section, Pipel
     return;
   }
   if (use_topic(context, *to)) pipeline.to = to->text;
-  if (std::find(from.begin(), from.end(), to->text) != from.end())
+  if (std::ranges::contains(from, to->text))
     context.error(to->place, section.shown() + " consumes " + in_quotes(to->text) +
                                  ", so its output would loop; write to a separate topic");
 }
@@ -153,8 +153,8 @@ ProducerSpec read_sender(Context& context, const SectionReader& section, const P
 /// Returns the group with this name. Adds the group if the scenario does not define it.
 GroupSpec& group_of(Context& context, const SectionReader& section, const std::string& name, const MemberSpec& member,
                     const std::vector<std::string>& racks, Scenario& scenario) {
-  const auto known = std::find_if(scenario.consumers.begin(), scenario.consumers.end(),
-                                  [&](const GroupSpec& group) { return group.name == name; });
+  const auto known =
+      std::ranges::find_if(scenario.consumers, [&](const GroupSpec& group) { return group.name == name; });
   if (known != scenario.consumers.end()) {
     if (!known->assign.empty())
       section.error("group", in_quotes(name) + " uses 'assign', so a pipeline cannot join it; name another group");
@@ -175,9 +175,9 @@ GroupSpec& group_of(Context& context, const SectionReader& section, const std::s
 void add_instance(std::vector<ProducerSpec>& producers, const std::string& group, const MemberSpec& member) {
   const PipelineSpec& pipeline = member.pipeline;
   const auto in_pipeline = [&](const ProducerSpec& producer) { return producer.pipeline == pipeline.name; };
-  const auto first = std::find_if(producers.begin(), producers.end(), in_pipeline);
+  const auto first = std::ranges::find_if(producers, in_pipeline);
   if (first == producers.end()) return;  // the error has been reported already
-  const std::string suffix = std::to_string(std::count_if(producers.begin(), producers.end(), in_pipeline) + 1);
+  const std::string suffix = std::to_string(std::ranges::count_if(producers, in_pipeline) + 1);
   ProducerSpec sender = *first;
   std::string& id = sender.transactional_id;
   if (id.ends_with("-1") && std::next(first) != producers.end() && in_pipeline(*std::next(first)))
@@ -201,7 +201,7 @@ void warn_of_cycles(Context& context, const std::vector<GroupSpec>& groups) {
   for (const GroupSpec& group : groups)
     for (const MemberSpec& member : group.members) {
       const bool reads_own_output =  // already an error
-          std::find(member.topics.begin(), member.topics.end(), member.pipeline.to) != member.topics.end();
+          std::ranges::contains(member.topics, member.pipeline.to);
       if (!member.pipeline.on() || reads_own_output || !warned.insert(member.pipeline.name).second) continue;
       std::set<std::string> reached{member.pipeline.to};
       std::vector<std::string> next{member.pipeline.to};
@@ -211,8 +211,8 @@ void warn_of_cycles(Context& context, const std::vector<GroupSpec>& groups) {
         for (auto it = begin; it != end; ++it)
           if (reached.insert(it->second->pipeline.to).second) next.push_back(it->second->pipeline.to);
       }
-      const auto looping_topic = std::find_if(member.topics.begin(), member.topics.end(),
-                                              [&](const std::string& topic) { return reached.contains(topic); });
+      const auto looping_topic =
+          std::ranges::find_if(member.topics, [&](const std::string& topic) { return reached.contains(topic); });
       if (looping_topic == member.topics.end()) continue;
       for (const GroupSpec& other : groups)  // warn only once for each cycle
         for (const MemberSpec& instance : other.members)

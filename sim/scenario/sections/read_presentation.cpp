@@ -21,7 +21,7 @@ void read_plots(Context& context, const Node& node, Scenario& scenario) {
   const std::vector<const Node*> items = node.is_list() ? sound_items(context, node) : std::vector{&node};
   for (const Node* item : items) {
     const PlotName* plot = item->is_text() ? find_plot(item->text) : nullptr;
-    const bool is_metric = item->is_map() || (item->is_text() && item->text.find('(') != std::string::npos);
+    const bool is_metric = item->is_map() || (item->is_text() && item->text.contains('('));
     if (plot == nullptr && !is_metric)
       context.error(item->place, "an item of 'plots' must be one of: " + plot_names(false) + ", " + plot_names(true) +
                                      ", or a metric such as lag(GROUP)");

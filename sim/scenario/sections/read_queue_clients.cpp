@@ -26,7 +26,7 @@ constexpr std::array<std::string_view, 4> kQueueOnlyKeys{"prefetch", "confirm", 
 template <class Keys>
 void reject_other_keys(const SectionReader& section, const Node& client, const Keys& keys) {
   for (const Field& field : client.fields)
-    if (section.has(field.key) && std::find(keys.begin(), keys.end(), field.key) == keys.end())
+    if (section.has(field.key) && !std::ranges::contains(keys, field.key))
       section.error(field.key, in_quotes(field.key) + " cannot be combined with 'queue'");
 }
 
@@ -54,7 +54,7 @@ void read_sender(Context& context, const Field& field, std::vector<SenderSpec>& 
   sender.place = field.place;
   for (const Node* name : section.items("queue")) {
     if (!known_queue(context, *name, "topic")) continue;
-    if (std::find(sender.queues.begin(), sender.queues.end(), name->text) != sender.queues.end())
+    if (std::ranges::contains(sender.queues, name->text))
       context.error(name->place, in_quotes(name->text) + " is listed twice");
     sender.queues.push_back(name->text);
   }
@@ -163,7 +163,7 @@ bool uses_queue(const Node& client) { return client.is_map() && client.find("que
 
 bool goes_with(const Node& client, std::string_view path) {
   const auto has = [path](const auto& keys) {
-    return std::any_of(keys.begin(), keys.end(), [path](std::string_view key) {
+    return std::ranges::any_of(keys, [path](std::string_view key) {
       return path.starts_with(key) && (path.size() == key.size() || path[key.size()] == '.');
     });
   };

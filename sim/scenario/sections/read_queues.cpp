@@ -36,7 +36,7 @@ void read_queue(Context& context, const SectionReader& section, QueueSpec& queue
   const std::string kind = section.get<std::string>("kind").value_or("classic");
   queue.kind = queue_kind_of(kind);
   for (const KindKey& rule : kKindKeys)
-    if (section.has(rule.key) && rule.kinds.find(kind) == std::string_view::npos)
+    if (section.has(rule.key) && !rule.kinds.contains(kind))
       section.error(rule.key, in_quotes(rule.key) + " is allowed with 'kind: " +
                                   std::string(rule.kinds.substr(0, rule.kinds.find(' '))) + "', not with " + kind);
   queue.rabbit.quorum = queue.kind == QueueKind::quorum;

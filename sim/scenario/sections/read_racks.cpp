@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <ranges>
 
 #include "sim/scenario/literals/hints.hpp"
 
@@ -48,7 +49,7 @@ void read_broker_racks(Context& context, const SectionReader& section, std::map<
   const std::vector<std::string> names = rack_names(context, items);
   for (int id = context.first_broker; id <= context.last_broker(); ++id)
     racks[id] = rack_in_turn(names, id - context.first_broker + 1);
-  context.racks.insert(names.begin(), names.end());
+  context.racks.insert_range(names);
 }
 
 // A rack may have only a controller, as the third site of a cluster in two data centres has.
@@ -70,7 +71,7 @@ void read_controller_racks(Context& context, const SectionReader& section, Clust
 
 void warn_of_unknown_rack(Context& context, const Node& rack) {
   if (rack.text.empty() || context.racks.contains(rack.text)) return;
-  const std::vector<std::string> known(context.racks.begin(), context.racks.end());
+  const std::vector<std::string> known(std::from_range, context.racks);
   context.warning(rack.place,
                   "no broker is in rack '" + rack.text + "'" +
                       (known.empty() ? "; the cluster has no racks (cluster.racks)" : hint(rack.text, known)));
@@ -98,7 +99,7 @@ void read_member_rack(Context& context, const SectionReader& section, MemberSpec
 
 std::string only_rack(const std::vector<std::string>& racks) {
   const auto is_first = [&](const std::string& rack) { return rack == racks.front(); };
-  return !racks.empty() && std::all_of(racks.begin(), racks.end(), is_first) ? racks.front() : "";
+  return !racks.empty() && std::ranges::all_of(racks, is_first) ? racks.front() : "";
 }
 
 }  // namespace kafkasim::sim

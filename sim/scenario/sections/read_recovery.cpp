@@ -48,7 +48,7 @@ void check_recovery(Context& context, const SectionReader& top, const Scenario& 
   for (const ProducerSpec& producer : scenario.producers) clients.push_back(without_instance(producer.name));
   for (const GroupSpec& group : scenario.consumers) clients.push_back(group.name);
   for (const Field& field : limits->fields)
-    if (std::find(clients.begin(), clients.end(), field.key) == clients.end())
+    if (!std::ranges::contains(clients, field.key))
       context.error(field.place, in_quotes(field.key) + " is no producer, group or pipeline of this scenario" +
                                      hint(field.key, clients));
 }

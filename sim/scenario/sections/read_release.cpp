@@ -35,7 +35,7 @@ void read_rule_switches(Context& context, const Node& map, Rules& rules) {
   std::vector<std::string> names;
   for (const NamedRule& rule : named_rules()) names.emplace_back(rule.name);
   for (const Field& field : map.fields) {
-    const auto found = std::find(names.begin(), names.end(), field.key);
+    const auto found = std::ranges::find(names, field.key);
     const auto value = read_boolean(field.value.is_text() ? field.value.text : "");
     if (found == names.end()) {
       const auto similar = nearest(field.key, names);
@@ -82,7 +82,7 @@ void check_entry(Context& context, const Entry& entry) {
   }
   if (const auto* change = entry.get_if<verbs::AlterConfig>(); change != nullptr && change->broker) {
     const auto is_throttle = [](const std::string& name) { return name.ends_with(".throttled.rate"); };
-    if (!std::all_of(change->settings.begin(), change->settings.end(), is_throttle))
+    if (!std::ranges::all_of(change->settings, is_throttle))
       require_release(context, entry.place, "dynamic broker settings (KIP-226)", {1, 1});
   }
   if (const auto* join = entry.get_if<verbs::Join>()) check_member(context, join->member, entry.place);

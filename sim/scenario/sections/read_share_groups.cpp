@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
@@ -18,7 +20,7 @@ bool is_share_group_setting(std::string_view name) {
 }
 
 std::int64_t number_in(const SettingValues& values, const std::string& name) {
-  const auto found = std::find_if(values.begin(), values.end(), [&](const auto& value) { return value.first == name; });
+  const auto found = std::ranges::find_if(values, [&](const auto& value) { return value.first == name; });
   return found == values.end() ? -1 : std::stoll(found->second);
 }
 
@@ -55,9 +57,9 @@ void check_share_bounds(Context& context, const UserSettings& user, const Member
     const std::int64_t low = number_in(bounds, minimum), high = number_in(bounds, maximum);
     if (low < 0) continue;
     if (const std::int64_t value = number_in(values, name); value < low || value > high)
-      context.error(place, in_quotes(name) + " must be between " + std::to_string(low) + " and " +
-                               std::to_string(high) + "; choose another value, or change " +
-                               (value < low ? minimum : maximum) + " in cluster.config");
+      context.error(place,
+                    fmt::format("{} must be between {} and {}; choose another value, or change {} in cluster.config",
+                                in_quotes(name), low, high, value < low ? minimum : maximum));
   }
   if (number_in(values, "share.heartbeat.interval.ms") < number_in(values, "share.session.timeout.ms")) return;
   for (const char* name : {"share.session.timeout.ms", "share.heartbeat.interval.ms"})
@@ -89,11 +91,11 @@ void add_target_groups(const Context& context, const Scenario& scenario, const s
 
 // Whether the entry names a member that is known to have a poll loop.
 bool names_polling_member(const Entry& entry, const GroupSpec& group) {
-  return std::any_of(group.members.begin(), group.members.end(), [&](const MemberSpec& member) {
+  return std::ranges::any_of(group.members, [&](const MemberSpec& member) {
     const auto names_it = [&](const Target& target) {
       return target.name == group.name || target.name == group.name + "/" + std::to_string(member.number);
     };
-    return !member.manual && std::any_of(entry.targets.begin(), entry.targets.end(), names_it);
+    return !member.manual && std::ranges::any_of(entry.targets, names_it);
   });
 }
 
@@ -220,8 +222,7 @@ void check_share_groups(Context& context, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers) {
     if (!group.share()) continue;
     for (const Entry& entry : scenario.timeline) check_group_request(context, entry, group);
-    if (std::any_of(group.members.begin(), group.members.end(),
-                    [](const MemberSpec& member) { return member.pipeline.on(); }))
+    if (std::ranges::any_of(group.members, [](const MemberSpec& member) { return member.pipeline.on(); }))
       context.error(group.place, "a pipeline cannot join the share group " + in_quotes(group.name) +
                                      "; give the pipeline another 'group'");
   }

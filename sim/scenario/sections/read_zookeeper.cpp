@@ -2,6 +2,8 @@
 
 #include <string_view>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/releases.hpp"
@@ -65,8 +67,8 @@ std::optional<int> read_zookeeper_server(Context& context, const std::string& nu
   if (number.empty()) return 0;
   const auto id = read_integer(number);
   if (id && *id >= 1 && *id <= context.zookeeper_servers) return static_cast<int>(*id);
-  context.error(place, "there is no ZooKeeper server " + in_quotes(number) + "; the servers are 1 to " +
-                           std::to_string(context.zookeeper_servers));
+  context.error(place, fmt::format("there is no ZooKeeper server {}; the servers are 1 to {}", in_quotes(number),
+                                   context.zookeeper_servers));
   return std::nullopt;
 }
 

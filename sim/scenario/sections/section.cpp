@@ -1,4 +1,5 @@
 #include "sim/scenario/sections/section.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/other_words.hpp"
 #include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/schema/key_search.hpp"
@@ -42,14 +43,13 @@ std::string deeper_place(const Field& field, const Option& sibling) {
 
 /// Names the verbs that have this key, if they are few.
 std::string verbs_with_key(const std::string& key) {
-  constexpr int kMostVerbs = 4;
-  std::string verbs;
-  int count = 0;
+  constexpr std::size_t kMostVerbs = 4;
+  std::vector<std::string> verbs;
   for (const Option* verb : options_below("timeline/*"))
     if (const Option* parameter = find_option(std::string{verb->path} + "/" + key);
         parameter != nullptr && parameter->modelled)
-      verbs += (count++ == 0 ? "" : ", ") + in_quotes(verb->key());
-  return count == 0 || count > kMostVerbs ? "" : "; it is a key of " + verbs;
+      verbs.push_back(in_quotes(verb->key()));
+  return verbs.empty() || verbs.size() > kMostVerbs ? "" : "; it is a key of " + joined(verbs, ", ");
 }
 
 /// Where a key belongs that is unknown here; empty: nobody knows.

@@ -352,9 +352,10 @@ void verbs::ProcessStart::read(ActionReader& in) {
     const bool is_ignored_codec =
         (field.key == "compression.type" || field.key == "compression.codec") && !user.has("compression.type");
     if (is_unmodelled_key(field.key) || is_ignored_codec) continue;
-    std::string text = field.value.text;
-    for (const Node& item : field.value.items) text += (text.empty() ? "" : ",") + item.text;
-    config.push_back({field.key, text});
+    std::vector<std::string> texts{field.value.text};
+    for (const Node& item : field.value.items) texts.push_back(item.text);
+    std::erase(texts, "");
+    config.push_back({field.key, joined(texts, ",")});
   }
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "core/base/has_element.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -33,10 +32,10 @@ std::vector<std::string> mirrored_names(Context& context, const SectionReader& s
     for (const std::string& name : known)
       if (!is_excluded(key, name, context.rules.release)) names.push_back(name);
   for (const Node* item : items) {
-    if (!has_element(known, item->text))
+    if (!std::ranges::contains(known, item->text))
       context.error(item->place,
                     "the mirror cannot replicate the " + noun + " " + in_quotes(item->text) + hint(item->text, known));
-    else if (!has_element(names, item->text))
+    else if (!std::ranges::contains(names, item->text))
       names.push_back(item->text);
   }
   return names;
@@ -60,12 +59,12 @@ void read_mirror_config(Context& context, const Node& node, MirrorSpec& mirror) 
 // The functions below return the reason why a client cannot fail over, or "" if it can.
 std::string failover_obstacle(const Scenario& scenario, const std::vector<std::string>& topics) {
   for (const std::string& topic : topics) {
-    if (!has_element(scenario.mirror->topics, topic))
+    if (!std::ranges::contains(scenario.mirror->topics, topic))
       return "the topic " + in_quotes(topic) + " is not replicated; add it to mirror.topics";
     if (scenario.registry.topics.contains(topic))
       return "the failover of a topic with schemas is not modelled; remove the schemas of " + in_quotes(topic);
     for (const ProducerSpec& producer : scenario.producers)
-      if (!producer.transactional_id.empty() && has_element(producer.topics, topic))
+      if (!producer.transactional_id.empty() && std::ranges::contains(producer.topics, topic))
         return "the failover of a topic with transactions is not modelled; remove the transactional.id of " +
                in_quotes(producer.name);
   }
@@ -84,8 +83,8 @@ std::string failover_obstacle(const Scenario& scenario, const GroupSpec& group) 
   if (group.one_by_one() || group.prototype.manual || !group.assign.empty())
     return "only a plain poll loop with a subscription is modelled in the second cluster; remove the keys for "
            "failures, slow records, threads, deduplication, manual calls, `heartbeats` and `assign`";
-  if (group.prototype.stop || std::any_of(group.members.begin(), group.members.end(),
-                                          [](const MemberSpec& member) { return member.stop.has_value(); }))
+  if (group.prototype.stop ||
+      std::ranges::any_of(group.members, [](const MemberSpec& member) { return member.stop.has_value(); }))
     return "a group's `stop` is not modelled in the second cluster; use a `shutdown` before the `fail_over`";
   const OffsetReset reset = group.prototype.config.auto_offset_reset;
   if (reset != OffsetReset::earliest && reset != OffsetReset::latest)
@@ -136,7 +135,7 @@ void check_entries_after_failover(Context& context, const Scenario& scenario, st
 
 void check_entry_with_mirror(Context& context, const MirrorSpec& mirror, const Entry& entry) {
   const Verb& verb = entry.verb();
-  const bool on_mirror = std::any_of(entry.targets.begin(), entry.targets.end(), [](const Target& target) {
+  const bool on_mirror = std::ranges::any_of(entry.targets, [](const Target& target) {
     return target.kind == TargetKind::client && target.name == kMirrorName;
   });
   const bool allowed = verb.stops_process || verb.blocks_links ||
@@ -147,8 +146,8 @@ void check_entry_with_mirror(Context& context, const MirrorSpec& mirror, const E
                   "restart, freeze, thaw, isolate and cut are, without 'config'");
   const auto* added = entry.get_if<verbs::AddPartitions>();
   const auto* deleted = entry.get_if<verbs::DeleteTopic>();
-  if ((added != nullptr && has_element(mirror.topics, added->topic.name)) ||
-      (deleted != nullptr && has_element(mirror.topics, deleted->topic.name)))
+  if ((added != nullptr && std::ranges::contains(mirror.topics, added->topic.name)) ||
+      (deleted != nullptr && std::ranges::contains(mirror.topics, deleted->topic.name)))
     context.error(entry.place, in_quotes(verb.name) +
                                    " is not modelled for a replicated topic; leave the topic out "
                                    "of mirror.topics");
@@ -183,8 +182,7 @@ void read_mirror(Context& context, const Node* node, Scenario& scenario) {
 
 void complete_mirror(Context& context, Scenario& scenario) {
   const auto show = [&scenario](const std::string& label, const std::string& text) {
-    if (std::none_of(scenario.show.begin(), scenario.show.end(),
-                     [&](const ShowLine& line) { return line.text == text; }))
+    if (std::ranges::none_of(scenario.show, [&](const ShowLine& line) { return line.text == text; }))
       scenario.show.push_back({label, text, scenario.mirror->place});
   };
   if (scenario.mirror) show("max mirror lag", "max(mirror_lag())");

@@ -77,7 +77,7 @@ std::optional<std::int64_t> read_throttle(ActionReader& in) {
 void check_deletion(Context& context, const Scenario& scenario, const Entry& entry) {
   const std::string& topic = entry.get<verbs::DeleteTopic>().topic.name;
   for (const GroupSpec& group : scenario.consumers)
-    if (group.share() && std::find(group.topics.begin(), group.topics.end(), topic) != group.topics.end())
+    if (group.share() && std::ranges::contains(group.topics, topic))
       context.error(entry.place, not_modelled("deleting a topic that a share group reads"));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 #include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
@@ -63,11 +64,9 @@ void read_told_entry(Context& context, const std::string& told, Scenario& scenar
   std::string text, topic;
   std::getline(lines, text);
   for (int partitions = 0; lines >> topic >> partitions;) context.topics[topic] = partitions;
-  if (text.find(':') == std::string::npos) {
-    std::string known;
-    for (const std::string_view verb : kToldVerbs) known.append(known.empty() ? "" : ", ").append(verb);
-    return context.error({"tell", 1, 1},
-                         "write VERB: TARGET, as in 'crash: broker 1, for: 5s'; the verbs are " + known);
+  if (!text.contains(':')) {
+    return context.error({"tell", 1, 1}, "write VERB: TARGET, as in 'crash: broker 1, for: 5s'; the verbs are " +
+                                             joined(kToldVerbs, ", "));
   }
   const bool braced = text.starts_with('{');
   Node entry = parse_yaml("tell", braced ? text : "{ " + text + " }", context.diagnostics);

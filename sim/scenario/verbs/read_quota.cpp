@@ -14,7 +14,7 @@ namespace {
 std::string read_quota_client(Context& context, const Node& node) {
   std::vector<std::string> ids = keys_of(context.producers);
   for (const std::string& group : keys_of(context.groups)) ids.push_back(group);
-  if (context.applications.empty() && std::find(ids.begin(), ids.end(), node.text) == ids.end())
+  if (context.applications.empty() && !std::ranges::contains(ids, node.text))
     context.error(node.place, in_quotes(node.text) + " is not a producer, a group or a pipeline that uses Kafka" +
                                   hint(node.text, ids));
   return node.text;
@@ -96,8 +96,7 @@ void check_quotas(Context& context, const Scenario& scenario) {
     for (std::size_t type = 0; quota != nullptr && type < kQuotaTypes; ++type) {
       if (quota->limits[type].value_or(kUnlimited) == kUnlimited) continue;
       const std::vector<QuotaEntity> clients = quota_clients(scenario, static_cast<QuotaType>(type));
-      if (std::none_of(clients.begin(), clients.end(),
-                       [&](const QuotaEntity& client) { return quota_covers(quota->entity, client); }))
+      if (std::ranges::none_of(clients, [&](const QuotaEntity& client) { return quota_covers(quota->entity, client); }))
         context.no_effect(entry.place, in_quotes(kQuotaNames[type]) +
                                            " has no effect, because this quota applies to no " +
                                            std::string{kClients[type]} +

@@ -1,6 +1,7 @@
 // Reads the verb `reject`, and knows the errors that Kafka returns for each request.
 #include <sstream>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
@@ -84,21 +85,22 @@ constexpr RejectableRequest kRejectableRequests[] = {
 const RejectableRequest* read_rejected_request(ActionReader& in) {
   const Node* node = in.section.text("reject");
   if (node == nullptr) return nullptr;
-  std::string known;
+  std::vector<std::string> known;
   for (const RejectableRequest& row : kRejectableRequests) {
     if (node->text == row.name || node->text == std::string{row.name} + " request") return &row;
-    known.append(known.empty() ? "" : ", ").append(row.name);
+    known.emplace_back(row.name);
   }
-  in.context.error(node->place, "'reject' cannot answer " + in_quotes(node->text) + "; choose from " + known);
+  in.context.error(node->place,
+                   "'reject' cannot answer " + in_quotes(node->text) + "; choose from " + joined(known, ", "));
   return nullptr;
 }
 
 ErrorCode read_injected_error(ActionReader& in, const RejectableRequest& request) {
-  std::string known;
+  std::vector<std::string> known;
   const auto wanted = in.section.get<std::string>("error");
   std::istringstream errors{std::string{request.own_errors} + " " + std::string{request.common_errors} +
                             " UNKNOWN_SERVER_ERROR"};
-  for (std::string name; errors >> name; known += (known.empty() ? "" : ", ") + name) {
+  for (std::string name; errors >> name; known.push_back(name)) {
     const auto code = parse_error_code(name);
     INVARIANT(code.has_value(), "the table has known errors");
     if (name == wanted) return *code;
@@ -106,7 +108,7 @@ ErrorCode read_injected_error(ActionReader& in, const RejectableRequest& request
   in.section.error(wanted ? "error" : "reject",
                    (wanted ? in_quotes(*wanted) + " is not an error code of " + std::string{request.name}
                            : "'reject' needs an 'error'") +
-                       "; choose from " + known);
+                       "; choose from " + joined(known, ", "));
   return ErrorCode::NONE;
 }
 

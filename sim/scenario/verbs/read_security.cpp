@@ -43,7 +43,7 @@ void check_acl(Context& context, const Scenario& scenario, const Entry& entry, c
   const std::string type{AclResource::kTypeNames[static_cast<std::size_t>(acl.type)]};
   const std::vector<std::string> names = acl_resource_names(context, scenario, acl.type);
   // Real clients choose their names and principals during the run.
-  if (!scenario.outside && std::find(names.begin(), names.end(), acl.resource) == names.end())
+  if (!scenario.outside && !std::ranges::contains(names, acl.resource))
     return context.error(entry.place, "unknown " + type + " " + in_quotes(acl.resource) + hint(acl.resource, names));
   const bool closes = scenario.cluster.config.allow_everyone_if_no_acl_found;
   if (acl.allowed != 0 && !closes)
@@ -55,19 +55,18 @@ void check_acl(Context& context, const Scenario& scenario, const Entry& entry, c
   for (const GroupSpec& group : scenario.consumers) {
     principals.push_back(group.prototype.principal);
     for (const MemberSpec& member : group.members) principals.push_back(member.principal);
-    const bool shares_topic = group.share() && acl.type == AclResource::Type::topic &&
-                              std::find(group.topics.begin(), group.topics.end(), acl.resource) != group.topics.end();
+    const bool shares_topic =
+        group.share() && acl.type == AclResource::Type::topic && std::ranges::contains(group.topics, acl.resource);
     const bool denies_reading = includes(acl.denied, AclOperation::read) &&
                                 (acl.principal == "*" || acl.principal == group.prototype.principal);
     if (shares_topic && (closes || denies_reading))
       context.error(entry.place, not_modelled("an ACL that can deny a share group to read a topic") +
                                      "; write 'acl: group " + group.name + "'");
   }
-  std::sort(principals.begin(), principals.end());
-  principals.erase(std::unique(principals.begin(), principals.end()), principals.end());
+  std::ranges::sort(principals);
+  principals.erase(std::ranges::unique(principals).begin(), principals.end());
   // Under allow.everyone.if.no.acl.found, an ACL for another user is how the clients of a scenario lose their access.
-  if (!closes && !scenario.outside && acl.principal != "*" &&
-      std::find(principals.begin(), principals.end(), acl.principal) == principals.end())
+  if (!closes && !scenario.outside && acl.principal != "*" && !std::ranges::contains(principals, acl.principal))
     context.warning(entry.place,
                     "no client has the principal " + in_quotes(acl.principal) + hint(acl.principal, principals));
 }

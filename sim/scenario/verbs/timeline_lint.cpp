@@ -23,7 +23,7 @@ bool leaves_controller_out(const Context& context, const Entry& entry) {
       if (target.names_controllers() || target.kind == TargetKind::others || target.kind == TargetKind::entry ||
           (target.kind == TargetKind::rack && context.controller_racks.contains(target.name)))
         return false;
-    sides_with_brokers += std::all_of(side.begin(), side.end(), is_client) ? 0 : 1;
+    sides_with_brokers += std::ranges::all_of(side, is_client) ? 0 : 1;
   }
   return sides_with_brokers > 1;
 }
@@ -39,7 +39,7 @@ class WrittenKeys {
   bool contains(const std::string& key) const {
     const auto number = read_integer(key.starts_with('k') ? std::string_view{key}.substr(1) : "");
     const bool numbered = number && *number >= 0 && *number < numbered_ && key == "k" + std::to_string(*number);
-    return numbered || std::find(constants_.begin(), constants_.end(), key) != constants_.end();
+    return numbered || std::ranges::contains(constants_, key);
   }
   /// The end of a warning, such as "; the keys are k0 to k9".
   std::string text() const {
@@ -54,8 +54,7 @@ class WrittenKeys {
 
 template <class Names>
 bool intersects(const Names& a, const Names& b) {
-  return std::any_of(a.begin(), a.end(),
-                     [&b](const auto& name) { return std::find(b.begin(), b.end(), name) != b.end(); });
+  return std::ranges::any_of(a, [&b](const auto& name) { return std::ranges::contains(b, name); });
 }
 
 void warn_of_unwritten(Context& context, const std::vector<std::string>& failing, const SlowRecordSpec& slow,
@@ -74,7 +73,7 @@ void warn_of_unwritten(Context& context, const std::vector<std::string>& failing
 
 void warn_of_failing_keys(Context& context, const Scenario& scenario) {
   // A `send` entry with batches can write any key. A pipeline writes the keys of its input.
-  const bool any_key = std::any_of(scenario.timeline.begin(), scenario.timeline.end(), verbs::sends_given_keys);
+  const bool any_key = std::ranges::any_of(scenario.timeline, verbs::sends_given_keys);
   for (const GroupSpec& group : scenario.consumers) {
     const MemberSpec& member = group.prototype;
     if ((member.failure.records.keys.empty() && member.slow.records.keys.empty()) || any_key) continue;
@@ -100,13 +99,11 @@ void warn_of_failing_keys(Context& context, const Scenario& scenario) {
 void warn_of_missing_client_rack(Context& context, const Scenario& scenario) {
   const auto& brokers = scenario.cluster.broker_configs;
   if (!scenario.cluster.config.rack_aware_selector &&
-      std::none_of(brokers.begin(), brokers.end(),
-                   [](const auto& broker) { return broker.second.rack_aware_selector; }))
+      std::ranges::none_of(brokers, [](const auto& broker) { return broker.second.rack_aware_selector; }))
     return;
   for (const GroupSpec& group : scenario.consumers) {
-    const auto member = std::find_if(group.members.begin(), group.members.end(), [](const MemberSpec& spec) {
-      return !spec.rack.empty() && spec.config.client_rack.empty();
-    });
+    const auto member = std::ranges::find_if(
+        group.members, [](const MemberSpec& spec) { return !spec.rack.empty() && spec.config.client_rack.empty(); });
     if (member == group.members.end()) continue;
     const std::string config = "config: { client.rack: " + member->rack + " }";
     const bool has_one_rack = member->rack == group.prototype.rack || member->pipeline.on();

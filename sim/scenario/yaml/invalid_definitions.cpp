@@ -20,9 +20,8 @@ class ErrorPlaces {
   bool at(const Place& place) const { return places_.contains({place.file, place.line, place.column}); }
   bool within(const Field& field) const { return at(field.place) || within(field.value); }
   bool within(const Node& node) const {
-    return at(node.place) ||
-           std::any_of(node.fields.begin(), node.fields.end(), [this](const Field& field) { return within(field); }) ||
-           std::any_of(node.items.begin(), node.items.end(), [this](const Node& item) { return within(item); });
+    return at(node.place) || std::ranges::any_of(node.fields, [this](const Field& field) { return within(field); }) ||
+           std::ranges::any_of(node.items, [this](const Node& item) { return within(item); });
   }
 
  private:

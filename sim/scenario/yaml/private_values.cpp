@@ -41,19 +41,18 @@ auto lookup_by_suffix(std::string_view key, Lookup lookup) -> decltype(lookup(ke
 
 bool looks_secret(std::string_view word) {
   const std::array keywords = {"password", "secret", "jaas", "credential", "token"};
-  return std::any_of(keywords.begin(), keywords.end(),
-                     [&](const char* keyword) { return word.find(keyword) != std::string_view::npos; });
+  return std::ranges::any_of(keywords, [&](const char* keyword) { return word.contains(keyword); });
 }
 
 // Whether an error message must hide the value of this key. The value of a misspelled setting is hidden too.
 bool hides_value(std::string_view key) {
   if (const auto known = lookup_by_suffix(key, is_modelled_anywhere)) return !*known;
   if (looks_secret(key)) return true;
-  if (key.find('.') == std::string_view::npos) return false;
+  if (!key.contains('.')) return false;
   const auto is_option = [](std::string_view suffix) {
     if (suffix == "config") return false;  // its value is a map of settings, which is checked key by key
     const auto& table = option_table();
-    return std::any_of(table.begin(), table.end(), [&](const Option& row) { return row.key() == suffix; });
+    return std::ranges::any_of(table, [&](const Option& row) { return row.key() == suffix; });
   };
   return !lookup_by_suffix(key, is_option);
 }
@@ -114,7 +113,7 @@ bool is_unmodelled_key(std::string_view key) {
   if (key.ends_with("sasl.mechanism") || key.ends_with("ssl.client.auth")) return false;
   // Words without a dot may be names that the user chose.
   const auto known = [](std::string_view name) {
-    return name.find('.') == std::string_view::npos ? std::nullopt : is_modelled_anywhere(name);
+    return !name.contains('.') ? std::nullopt : is_modelled_anywhere(name);
   };
   if (const std::optional<bool> modelled = lookup_by_suffix(key, known)) return !*modelled;
   return lookup_by_suffix(key, is_accepted_without_row);

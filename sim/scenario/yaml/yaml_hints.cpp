@@ -106,8 +106,7 @@ class YamlHintFinder {
     const char first = text()[at_.column];
     const std::string_view value = text().substr(at_.column);
     for (const std::string_view quote : {"\u201c", "\u201e", "\u2018"})
-      if (value.starts_with(quote) && value.find(": ") != std::string_view::npos)
-        report(at_, "this is a typographic quote; type \" or '");
+      if (value.starts_with(quote) && value.contains(": ")) report(at_, "this is a typographic quote; type \" or '");
     if (first == '"' || first == '\'') scan_quoted();
     if (first == '{' || first == '[') scan_brackets();
     if (first != '|' && first != '>') return;

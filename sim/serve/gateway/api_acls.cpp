@@ -17,7 +17,7 @@ constexpr int kOperationCodes[] = {3, 4, 8, 5, 2, 6, 7, 9, 10, 11, 12, 13, 14, 1
 
 // Returns -1 for an unknown number.
 int index_of_code(std::span<const int> codes, const Data& code) {
-  const auto found = std::find(codes.begin(), codes.end(), code.number());
+  const auto found = std::ranges::find(codes, code.number());
   return found == codes.end() ? -1 : static_cast<int>(found - codes.begin());
 }
 
@@ -83,7 +83,7 @@ void create_acl(Call& call, const Data& asked, Data& answer) {
   if (acl.type == AclResource::Type::cluster && acl.name != core::kClusterResource)
     return invalid("The only valid name for the CLUSTER resource is kafka-cluster");
   if (acl.name.empty()) return invalid("Invalid empty resource name");
-  if (acl.principal.find(':') == std::string::npos) return invalid("The principal lacks its type, as in User:alice.");
+  if (!acl.principal.contains(':')) return invalid("The principal lacks its type, as in User:alice.");
   std::vector<core::Acl>& acls = security_state(call.world()).authorizer.acls();
   for (const core::Acl& other : acls)
     if (other.id == acl.id && selected_operations(asked, other, asked["permission"].int32()) != 0) return;

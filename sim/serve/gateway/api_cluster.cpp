@@ -21,7 +21,7 @@ std::string_view library_of(int version, std::string_view software, std::string_
                                                                       {"kgo", "franz-go"},
                                                                       {"kafka-go", "kafka-go"}};
   for (const auto& [sign, library] : kSigns)
-    if ((software.empty() ? client_id : software).find(sign) != std::string_view::npos) return library;
+    if ((software.empty() ? client_id : software).contains(sign)) return library;
   return version == 2 ? "kafkajs" : version == 0 && client_id.empty() ? "kafka-go" : "";
 }
 

@@ -1,7 +1,6 @@
 // DescribeConfigs, AlterConfigs and IncrementalAlterConfigs.
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/run/world/world.hpp"
@@ -23,21 +22,19 @@ std::string changed_list(const std::string& list, std::string_view change, bool 
   for (const std::string_view written : split_at(change, ",")) {
     const std::string item{trimmed(written)};
     if (!appends) std::erase(items, item);
-    if (appends && !has_element(items, item)) items.push_back(item);
+    if (appends && !std::ranges::contains(items, item)) items.push_back(item);
   }
-  std::string text;
-  for (const std::string& item : items) text += (text.empty() ? "" : ",") + item;
-  return text;
+  return joined(items, ",");
 }
 
 // The value is "*", or a list of PARTITION:BROKER.
 bool is_replica_list(std::string_view text) {
   const std::vector<std::string> items = list_items(text);
   const auto is_pair = [](const std::string& item) {
-    return item.find_first_not_of("0123456789:") == std::string::npos &&
-           std::count(item.begin(), item.end(), ':') == 1 && item.front() != ':' && item.back() != ':';
+    return item.find_first_not_of("0123456789:") == std::string::npos && std::ranges::count(item, ':') == 1 &&
+           item.front() != ':' && item.back() != ':';
   };
-  return std::all_of(items.begin(), items.end(), is_pair) || joined(items, "") == "*";
+  return std::ranges::all_of(items, is_pair) || joined(items, "") == "*";
 }
 
 // The changes to one topic, one broker, or all brokers.
@@ -237,7 +234,7 @@ void alter_configs(Call& call) {
     const auto is_same = [&resource](const Data& other) {
       return other["type"].number() == resource["type"].number() && other["name"].view() == resource["name"].view();
     };
-    if (std::count_if(call.in["resources"].begin(), call.in["resources"].end(), is_same) > 1)
+    if (std::ranges::count_if(call.in["resources"], is_same) > 1)
       answer.set("error", ErrorCode::INVALID_REQUEST)
           .set_text("message", "The request lists this resource more than once.");
     else if (resource["type"].number() == kGroupResource)

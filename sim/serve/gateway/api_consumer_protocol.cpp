@@ -1,6 +1,8 @@
 // The requests of the consumer protocol (KIP-848).
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "core/group/consumer/consumer_group.hpp"
 #include "sim/run/history/group_terms.hpp"
 #include "sim/run/world/world.hpp"
@@ -18,7 +20,7 @@ bool match_topic_names(const Call& call, Shared::Pattern& known) {
   BrokerPattern compiled{call, known.pattern.text};
   for (const auto& [name, id] : call.shared.names.topics())
     if (compiled.matches(name)) matching.push_back(id);
-  std::sort(matching.begin(), matching.end());
+  std::ranges::sort(matching);
   return compiled.is_valid();
 }
 
@@ -90,7 +92,7 @@ void consumer_group_heartbeat(Call& call) {
   request.member_id = in["member"].text();
   request.member_epoch = in["member_epoch"].int32();
   if (request.member_id.empty() && call.version == 0 && request.member_epoch == kJoinEpoch)  // before KIP-1082
-    request.member_id = "member-" + std::to_string(call.sender.connection) + "-" + std::to_string(call.correlation);
+    request.member_id = fmt::format("member-{}-{}", call.sender.connection, call.correlation);
   if (!request.group.known() || request.member_id.empty() || request.member_epoch < kStaticLeaveEpoch) {
     call.out.set("error", request.group.known() ? ErrorCode::INVALID_REQUEST : ErrorCode::GROUP_AUTHORIZATION_FAILED);
     return;

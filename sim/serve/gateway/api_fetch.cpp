@@ -62,9 +62,8 @@ ErrorCode fetch_error(const FetchResponse::Partition& part, int version) {
   if (part.error == ErrorCode::UNKNOWN_TOPIC_ID && version < kFirstWithIds)
     return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
   const auto is_zstd = [](const Batch& batch) { return batch.codec == Codec::zstd && batch.times; };
-  return version < kFirstWithZstd && std::any_of(part.records.begin(), part.records.end(), is_zstd)
-             ? kUnsupportedCompressionType
-             : part.error;
+  return version < kFirstWithZstd && std::ranges::any_of(part.records, is_zstd) ? kUnsupportedCompressionType
+                                                                                : part.error;
 }
 
 // A broker cuts its log at the size limit, so the records can end with the beginning of the next batch.

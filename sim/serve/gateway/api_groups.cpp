@@ -1,5 +1,6 @@
 // The requests of the classic group protocol, and those that list, describe and delete groups.
 #include <algorithm>
+#include <ranges>
 
 #include "sim/common/util/strings.hpp"
 #include "sim/run/history/group_terms.hpp"
@@ -45,7 +46,7 @@ std::string metadata_for(const SubscriptionDetails& details, const std::string& 
 
 // The coordinator of a consumer group assigns the partitions of its classic members itself.
 std::string write_assignment(Call& call, Assignment partitions) {
-  std::sort(partitions.begin(), partitions.end());
+  std::ranges::sort(partitions);
   Data assignment{assignment_layout()};
   call.add_topics(assignment, partitions);
   std::string bytes(2, '\0');
@@ -81,7 +82,7 @@ void describe_classic_group(const core::ClassicGroup& group, Data& answer) {
 
 bool passes_filter(const Data& filter, std::string_view value) {
   const auto is_value = [&](const Data& wanted) { return lower_case(wanted.view()) == lower_case(value); };
-  return filter.size() == 0 || std::any_of(filter.begin(), filter.end(), is_value);
+  return filter.size() == 0 || std::ranges::any_of(filter, is_value);
 }
 
 }  // namespace
@@ -90,7 +91,7 @@ std::vector<TopicId> subscribed_topics(Call& call, const Data& names) {
   std::set<TopicId> topics;
   for (const Data& name : names) topics.insert(call.shared.names.topic(name.view()));
   topics.erase(TopicId{});
-  return {topics.begin(), topics.end()};
+  return {std::from_range, topics};
 }
 
 ErrorCode coordinator_error(const Call& call, const core::Broker& broker, std::string_view group) {
@@ -126,9 +127,8 @@ void join_group(Call& call) {
     read_subscription(call, bytes.at(request.protocols.front()), request);
   request.details.bytes = SharedValue{std::move(bytes)};
   // Some clients also list their former partitions for an eager assignor. "stream" is the assignor of Kafka Streams.
-  const bool is_cooperative = std::all_of(request.protocols.begin(), request.protocols.end(), [](const auto& name) {
-    return name == "cooperative-sticky" || name == "stream";
-  });
+  const bool is_cooperative = std::ranges::all_of(
+      request.protocols, [](const auto& name) { return name == "cooperative-sticky" || name == "stream"; });
   call.shared.groups.owners().releases(call.sender, request.group, request.member_id, OutsideOwner::Release::rejoined,
                                        is_cooperative ? request.details.owned : Assignment{});
   call.ask(std::move(request),

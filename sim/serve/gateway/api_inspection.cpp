@@ -19,7 +19,7 @@ void describe_log_dir(Call& call, const core::Broker& broker, std::int32_t index
   for (const auto& [tp, registration] : broker.image().partitions) {
     if (broker.partition(tp) == nullptr || broker.disk().replicas.at(tp).dir != index) continue;
     used += broker.partition(tp)->log().size_bytes();
-    if (call.in["topics"].null() || std::binary_search(asked.begin(), asked.end(), tp)) listed.push_back(tp);
+    if (call.in["topics"].null() || std::ranges::binary_search(asked, tp)) listed.push_back(tp);
   }
   call.add_topics(answer, listed, [&broker](Data& topic, TopicPartition tp) {
     topic.add("partitions").set("index", tp.partition).set("size", broker.partition(tp)->log().size_bytes());
@@ -74,11 +74,10 @@ std::int64_t start_of(const Call& call, const TransactionRecord& record) {
 bool passes_filters(const Call& call, const TransactionRecord& record) {
   const Data &states = call.in["states"], &producers = call.in["producer_ids"];
   const std::int64_t age = call.shared.unix_ms(call.world().now()) - start_of(call, record);
-  return (states.size() == 0 || std::any_of(states.begin(), states.end(),
-                                            [&](const Data& state) { return state.view() == name(record.state); })) &&
+  return (states.size() == 0 ||
+          std::ranges::any_of(states, [&](const Data& state) { return state.view() == name(record.state); })) &&
          (producers.size() == 0 ||
-          std::any_of(producers.begin(), producers.end(),
-                      [&](const Data& id) { return id.number() == record.producer_id.value(); })) &&
+          std::ranges::any_of(producers, [&](const Data& id) { return id.number() == record.producer_id.value(); })) &&
          (call.in["duration"].number() < 0 || age > call.in["duration"].number());
 }
 

@@ -111,8 +111,8 @@ void add_leader_hint(Call& call, Data& partition, const CurrentLeader& leader) {
   if (!leader.leader_id.known()) return;
   partition.edit("leader").set("id", leader.leader_id.value()).set("epoch", leader.leader_epoch.value());
   const Data& endpoints = call.out["endpoints"];
-  if (std::none_of(endpoints.begin(), endpoints.end(),
-                   [&](const Data& node) { return node["node"].number() == leader.leader_id.value(); }))
+  if (std::ranges::none_of(endpoints,
+                           [&](const Data& node) { return node["node"].number() == leader.leader_id.value(); }))
     call.describe_broker(call.out.add("endpoints"), leader.leader_id);
 }
 

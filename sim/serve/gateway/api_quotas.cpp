@@ -62,7 +62,7 @@ void enforce_quota(World& world, const QuotaEntity& entity, std::size_t type, st
   world.quotas->tables[type].set(entity, value ? std::llround(units) : kUnlimited);
   if (!value) return;
   std::vector<QuotaEntity>& known = world.quotas->set_by_clients;
-  const auto index = static_cast<std::size_t>(std::find(known.begin(), known.end(), entity) - known.begin());
+  const auto index = static_cast<std::size_t>(std::ranges::find(known, entity) - known.begin());
   if (index == known.size()) known.push_back(entity);
   world.quotas->set_by[type][entity] = kFirstQuotaOfClient + index;
 }
@@ -127,7 +127,7 @@ bool selects_entity(const Data& request, const Entity& entity) {
     if (name.empty() || (match != kAnyName && name != (match == kDefaultName ? kDefaultEntity : part["name"].view())))
       return false;
   }
-  const auto missing = static_cast<std::size_t>(std::count(entity.begin(), entity.end(), ""));
+  const auto missing = static_cast<std::size_t>(std::ranges::count(entity, ""));
   return !request["strict"].flag() || request["components"].size() + missing == entity.size();
 }
 

@@ -1,6 +1,8 @@
 // The admin requests about topics and partitions.
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "core/base/id_map.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/run/world/world.hpp"
@@ -106,16 +108,16 @@ Refusal check_assignments(const MetadataImage& image, const std::vector<std::vec
     for (const BrokerId id : replicas) {
       const std::string broker = "The assignment has broker " + std::to_string(id.value());
       if (image.broker(id) == nullptr) return invalid(broker + ", which is not registered.");
-      if (std::count(replicas.begin(), replicas.end(), id) > 1) return invalid(broker + " more than once.");
+      if (std::ranges::count(replicas, id) > 1) return invalid(broker + " more than once.");
     }
     if (replicas.empty() || std::ssize(replicas) != factor)
-      return invalid("A partition has " + std::to_string(replicas.size()) +
-                     " replicas, but the replication factor is " + std::to_string(factor) + ".");
+      return invalid(
+          fmt::format("A partition has {} replicas, but the replication factor is {}.", replicas.size(), factor));
   }
   if (factor <= std::ssize(image.brokers)) return {};
-  return {ErrorCode::INVALID_REPLICATION_FACTOR, "The replication factor is " + std::to_string(factor) + ", but only " +
-                                                     std::to_string(image.brokers.size()) +
-                                                     " broker(s) are registered."};
+  return {
+      ErrorCode::INVALID_REPLICATION_FACTOR,
+      fmt::format("The replication factor is {}, but only {} broker(s) are registered.", factor, image.brokers.size())};
 }
 
 Refusal check_new_partitions(const MetadataImage& image, const CreatePartitionsRequest& request) {
@@ -124,9 +126,9 @@ Refusal check_new_partitions(const MetadataImage& image, const CreatePartitionsR
   if (request.count <= present)
     return {ErrorCode::INVALID_PARTITIONS, "The topic already has " + std::to_string(present) + " partition(s)."};
   if (!request.assignments.empty() && std::ssize(request.assignments) != request.count - present)
-    return {ErrorCode::INVALID_REPLICA_ASSIGNMENT, "The request adds " + std::to_string(request.count - present) +
-                                                       " partition(s), but has " +
-                                                       std::to_string(request.assignments.size()) + " assignment(s)."};
+    return {ErrorCode::INVALID_REPLICA_ASSIGNMENT,
+            fmt::format("The request adds {} partition(s), but has {} assignment(s).", request.count - present,
+                        request.assignments.size())};
   return check_assignments(image, request.assignments, std::ssize(image.partition({request.topic, 0})->replicas));
 }
 
@@ -310,7 +312,7 @@ void list_reassignments(Call& call) {
     Assignment moving;
     for (const auto& [tp, partition] : broker.image().partitions)
       if ((!partition.adding.empty() || !partition.removing.empty()) &&
-          (call.in["topics"].null() || std::binary_search(asked.begin(), asked.end(), tp)))
+          (call.in["topics"].null() || std::ranges::binary_search(asked, tp)))
         moving.push_back(tp);
     call.add_topics(call.out, moving, [&broker](Data& topic, TopicPartition tp) {
       const PartitionRegistration& partition = *broker.image().partition(tp);

@@ -1,6 +1,7 @@
 #include "sim/serve/gateway/call.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "core/protocol/record_size.hpp"
 #include "sim/run/world/world.hpp"
@@ -134,7 +135,7 @@ Assignment Call::partitions_in(const Data& parent) const {
       if (const TopicPartition tp{topic_of(topic), partition_number(partition)};
           tp.topic.known() && tp.partition >= 0 && tp.partition < kMaxPartitionNumber)
         partitions.insert(tp);
-  return {partitions.begin(), partitions.end()};
+  return {std::from_range, partitions};
 }
 
 void Call::add_topics(Data& parent, const Assignment& partitions,
@@ -155,7 +156,7 @@ void Call::add_topics(Data& parent, const Assignment& partitions,
 }
 
 void Call::describe_broker(Data& node, BrokerId id) const {
-  const auto place = std::find(shared.brokers.begin(), shared.brokers.end(), id) - shared.brokers.begin();
+  const auto place = std::ranges::find(shared.brokers, id) - shared.brokers.begin();
   const std::size_t port = first_port + static_cast<std::size_t>(place);
   node.set("node", id.value()).set_text("host", shared.journal.host);
   node.set("port", port < shared.journal.ports.size() ? shared.journal.ports[port] : -1);

@@ -4,6 +4,8 @@
 #include <charconv>
 #include <cmath>
 
+#include <fmt/format.h>
+
 #include "core/protocol/topic_settings.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/run/world/world.hpp"
@@ -34,7 +36,7 @@ std::string double_text(double value) {
                                                is_plain ? std::chars_format::fixed : std::chars_format::scientific)
                                      .ptr};
   const std::string digits = text.substr(0, text.find('e'));
-  return digits + (digits.find('.') == std::string::npos ? ".0" : "") +
+  return digits + (!digits.contains('.') ? ".0" : "") +
          (digits == text ? "" : "E" + std::to_string(std::stoi(text.substr(digits.size() + 1))));
 }
 
@@ -134,13 +136,14 @@ class BrokerLevels {
     const std::string host = address["host"].text();
     file_["node.id"] = file_["broker.id"] = std::to_string(broker_.id().value());
     file_["listeners"] = file_["advertised.listeners"] =
-        std::string{kSecurityProtocols[static_cast<std::size_t>(call_.protocol())]} + "://" +
-        (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" +
-        std::to_string(address["port"].number());
+        fmt::format("{}://{}:{}", kSecurityProtocols[static_cast<std::size_t>(call_.protocol())],
+                    !host.contains(':') ? host : "[" + host + "]", address["port"].number());
     if (!address["rack"].null()) file_["broker.rack"] = address["rack"].text();
     if (cluster.zookeeper == 0)
       file_["process.roles"] = cluster.is_voter(broker_.id().value()) ? "broker,controller" : "broker";
-    for (int dir = 0; dir < cluster.disk.dirs; ++dir) file_["log.dirs"] += (dir == 0 ? "" : ",") + log_dir_path(dir);
+    std::vector<std::string> dirs;
+    for (int dir = 0; dir < cluster.disk.dirs; ++dir) dirs.push_back(log_dir_path(dir));
+    file_["log.dirs"] = joined(dirs, ",");
   }
 
   std::optional<std::string> value_at(int source, const KafkaSetting& setting) const {
@@ -166,8 +169,7 @@ bool is_wanted(const Call& call, const KafkaSetting& setting, Section section, c
   if (setting.section != section || setting.name.starts_with("internal.")) return false;
   if (setting.is_hidden_in(call.world().scenario().release)) return false;
   return request == nullptr || (*request)["keys"].size() == 0 ||
-         std::any_of((*request)["keys"].begin(), (*request)["keys"].end(),
-                     [&](const Data& key) { return key.view() == setting.name; });
+         std::ranges::any_of((*request)["keys"], [&](const Data& key) { return key.view() == setting.name; });
 }
 
 void add_setting(const Call& call, const KafkaSetting& setting, const std::optional<std::string>& value,
@@ -197,9 +199,7 @@ std::string value_problem(const KafkaSetting& setting, const std::string& value)
   const std::string problem = is_integer && value.find_first_not_of("+-0123456789 ") != std::string::npos
                                   ? "it is not a whole number"
                                   : check_setting(setting, value);
-  return problem.empty()
-             ? ""
-             : "Invalid value " + value.substr(0, 100) + " for " + std::string{setting.name} + ": " + problem;
+  return problem.empty() ? "" : fmt::format("Invalid value {} for {}: {}", value.substr(0, 100), setting.name, problem);
 }
 
 std::string log_dir_path(std::int32_t index) { return "/var/lib/kafka/data-" + std::to_string(index + 1); }
@@ -210,9 +210,9 @@ std::string parsed_text(const KafkaSetting& setting, std::string_view text) {
   if (setting.type == SettingType::number) return double_text(read_java_double(text).value_or(0));
   if (setting.type == SettingType::string) return std::string{text};
   if (setting.type != SettingType::list) return std::to_string(setting_number(setting, text).value_or(0));
-  std::string list;
-  for (const std::string_view item : split_at(text, ",")) list.append(list.empty() ? "" : ",").append(trimmed(item));
-  return list;
+  std::vector<std::string> items;
+  for (const std::string_view item : split_at(text, ",")) items.emplace_back(trimmed(item));
+  return joined(items, ",");
 }
 
 std::string current_text(const TopicConfig& config, const SettingMap& written, const KafkaSetting& setting) {

@@ -75,7 +75,7 @@ bool has_one_error(const Call& call) {
 bool selects(const verbs::Reject& reject, const EntryState& state, const Call& call) {
   return state.rejections_left > 0 && reject.request == call.api.name &&
          (reject.client.empty() || reject.client == call.sender.client_id) &&
-         std::count(state.hosts.begin(), state.hosts.end(), call.sender.application) > 0;
+         std::ranges::contains(state.hosts, call.sender.application);
 }
 
 // The broker checks the other types of resources itself.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include <fmt/format.h>
+
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
@@ -203,8 +205,8 @@ void Gateway::request_removal(Removal& removal) {
 }
 
 void Gateway::on_removal_response(std::int32_t connection, ErrorCode error) {
-  const auto removal = std::find_if(removals_.begin(), removals_.end(),
-                                    [connection](const Removal& other) { return other.connection == connection; });
+  const auto removal =
+      std::ranges::find_if(removals_, [connection](const Removal& other) { return other.connection == connection; });
   if (removal == removals_.end()) return;
   World& world = shared_.world;
   if (error != ErrorCode::NONE && retriable(error)) return void(removal->next_attempt = world.now() + kRemovalBackoff);
@@ -283,8 +285,8 @@ void Gateway::on_throttle(ChannelId channel, Correlation correlation, Duration t
 
 void Gateway::on_response(World& world, ChannelId channel, Correlation correlation) {
   std::deque<Pending>& pending = links_.at(channel).pending;
-  const auto done = std::find_if(pending.begin(), pending.end(),
-                                 [correlation](const Pending& entry) { return entry.last == correlation; });
+  const auto done =
+      std::ranges::find_if(pending, [correlation](const Pending& entry) { return entry.last == correlation; });
   if (done == pending.end()) return;
   const std::unique_ptr<Call> call = std::move(done->call);
   pending.erase(done);
@@ -316,8 +318,8 @@ void Gateway::reject(std::int32_t connection, const std::string& reason) {
   if (link == links_.end()) return;
   const Host& application = shared_.world.hosts[link->second.application];
   ++shared_.world.outside_history->applications.at(application.index).rejected;
-  shared_.warn("a connection from " + application.name + " to broker " + std::to_string(link->second.broker.value()) +
-               " is closed: " + reason);
+  shared_.warn(fmt::format("a connection from {} to broker {} is closed: {}", application.name,
+                           link->second.broker.value(), reason));
   close(connection);
   if (shared_.outlet != nullptr) shared_.outlet->close(connection, true);
 }

@@ -63,7 +63,7 @@ void GroupLedger::owns(const Sender& sender, GroupId group, const MemberId& memb
   const auto found = members_.find({group, member});
   if (found == members_.end()) return;
   // The list may lack new partitions that the member has not acknowledged yet.
-  partitions.insert(partitions.end(), found->second.partitions.begin(), found->second.partitions.end());
+  partitions.append_range(found->second.partitions);
   owner_ledger_.releases(sender, group, member, OutsideOwner::Release::revoked, partitions);
 }
 
@@ -106,8 +106,8 @@ void GroupLedger::commits(const Sender& sender, GroupId group,
 }
 
 bool GroupLedger::has_uncommitted(GroupId group, const Assignment& partitions) const {
-  return std::any_of(partitions.begin(), partitions.end(),
-                     [&](TopicPartition tp) { return uncommitted_offsets(View{world_}, group, current_log(tp)) > 0; });
+  return std::ranges::any_of(
+      partitions, [&](TopicPartition tp) { return uncommitted_offsets(View{world_}, group, current_log(tp)) > 0; });
 }
 
 IdMap<GroupId, std::vector<MemberId>> GroupLedger::members_of(HostIndex application) const {
@@ -128,7 +128,7 @@ void GroupLedger::left(const Sender& sender, GroupId group, const MemberId& memb
   claim_for_member({group, member});
   if (const auto interval = poll_intervals_.find({{sender.application, sender.client_id}, group});
       interval != poll_intervals_.end()) {
-    const bool stated = reason.find("poll timeout has expired") != std::string_view::npos;
+    const bool stated = reason.contains("poll timeout has expired");
     const Instant then = world_.now() - interval->second / 10 * 9;  // the client's timer can start before the request
     const auto known = members_.find({group, member});
     if (stated || (reason.empty() && known != members_.end() && known->second.since <= then &&
@@ -282,7 +282,7 @@ void GroupLedger::claim_for_member(const Member& member) {
 void GroupLedger::claim_from_any_client(GroupId group, TopicPartition tp, std::optional<HostIndex> application) {
   // Only the fetches of another group's members are certainly not those of this group.
   const auto is_open = [this](const Fetches& fetches) {
-    return !fetches.ranges.empty() && std::all_of(fetches.groups.begin(), fetches.groups.end(), [this](GroupId other) {
+    return !fetches.ranges.empty() && std::ranges::all_of(fetches.groups, [this](GroupId other) {
       return history_of(other).rebalances.empty() || history_of(other).shared_fetches;
     });
   };

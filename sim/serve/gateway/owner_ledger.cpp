@@ -60,8 +60,7 @@ void OwnerLedger::releases(const Sender& sender, GroupId group, const MemberId& 
   if (how == OutsideOwner::Release::left && history.joining.erase(sender.connection) > 0)
     history.gave_up = world_.now();
   for (auto& [tp, owners] : history.owners)
-    if (is_consumer_of(sender, member, owners.back()) && std::count(kept.begin(), kept.end(), tp) == 0 &&
-        reconnect(owners.back()))
+    if (is_consumer_of(sender, member, owners.back()) && !std::ranges::contains(kept, tp) && reconnect(owners.back()))
       release(owners.back(), how);
 }
 

@@ -202,7 +202,7 @@ std::string ClientConnection::take_output() { return tls_ ? tls_->take_output() 
 
 ScramCredential ClientConnection::with_secrets(const ScramCredential& credential) const {
   if (credential.iterations == 0) return credential;
-  const auto found = std::find_if(offered_.begin(), offered_.end(), [&](const ScramCredential& offer) {
+  const auto found = std::ranges::find_if(offered_, [&](const ScramCredential& offer) {
     return offer.correlation == credential.correlation && offer.user == credential.user;
   });
   return found == offered_.end() ? ScramCredential{credential.user, credential.mechanism} : *found;

@@ -1,5 +1,7 @@
 #include "sim/serve/security/crypto.hpp"
 
+#include <fmt/format.h>
+
 #include <openssl/err.h>
 #include <openssl/hmac.h>
 #include <openssl/pem.h>
@@ -8,6 +10,7 @@
 #include <openssl/x509v3.h>
 
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/serve/security/distinguished_name.hpp"
 #include "sim/serve/wire/bytes.hpp"
 
@@ -81,9 +84,7 @@ void read_certificates(const std::string& option, const std::string& pem, Use us
   ERR_clear_error();
   const Buffer reader = reader_of(pem);
   int count = 0;
-  const auto problem = [&] {
-    return option + ": certificate " + std::to_string(count + 1) + " of the file is invalid";
-  };
+  const auto problem = [&] { return fmt::format("{}: certificate {} of the file is invalid", option, count + 1); };
   for (; const Certificate certificate{next_certificate(reader)}; ++count)
     require(use(certificate, count), problem().c_str());
   const unsigned long error = ERR_peek_last_error();
@@ -131,12 +132,12 @@ void add_extension(X509* certificate, X509* issuer, int id, const std::string& v
 }
 
 std::string alternative_names(const std::vector<std::string>& hosts) {
-  std::string names;
+  std::vector<std::string> names;
   for (const std::string& host : hosts) {
     const Owned<ASN1_OCTET_STRING, ASN1_OCTET_STRING_free> address{a2i_IPADDRESS(host.c_str())};
-    names.append(names.empty() ? "" : ",").append(address != nullptr ? "IP:" : "DNS:").append(host);
+    names.push_back((address != nullptr ? "IP:" : "DNS:") + host);
   }
-  return names;
+  return joined(names, ",");
 }
 
 class OpenSslStream final : public TlsStream {

@@ -33,7 +33,7 @@ std::string oid_named(std::string_view text) {
   for (const auto& [keyword, oid] : kNameKeywords)
     if (keyword == name) return std::string{oid};
   if (name == "EMAILADDRESS") return std::string{kEmailAddress};
-  const bool is_oid = name.find('.') != std::string::npos && name.find_first_not_of("0123456789.") == std::string::npos;
+  const bool is_oid = name.contains('.') && name.find_first_not_of("0123456789.") == std::string::npos;
   return is_oid ? name : "";
 }
 
@@ -50,7 +50,7 @@ std::string escaped_attribute(std::string_view value) {
   const std::size_t last = value.find_last_not_of(" \r");
   std::string text;
   for (std::size_t i = 0; i < value.size(); ++i) {
-    if (i < first || i > last || kSpecial.find(value[i]) != std::string_view::npos) text += '\\';
+    if (i < first || i > last || kSpecial.contains(value[i])) text += '\\';
     text += value[i] == '\0' ? std::string_view{"\\00"} : value.substr(i, 1);
   }
   return text;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -88,13 +90,12 @@ std::map<std::string, std::string> read_passwords(const std::string& file) {
   const std::string content = read_option_file("--users", file);
   int number = 0;
   for (const std::string_view line : text_lines(content)) {
-    const std::string place = printable_line(file) + ":" + std::to_string(++number) + ": ";
+    const std::string place = fmt::format("{}:{}: ", printable_line(file), ++number);
     const std::string_view text = trimmed(line);
     if (text.empty() || text.starts_with('#')) continue;
     const std::size_t equals = std::min(text.find('='), text.size() - 1);
     const std::string name{trimmed(text.substr(0, equals))}, password{trimmed(text.substr(equals + 1))};
-    if (name.empty() || password.empty() ||
-        std::any_of(text.begin(), text.end(), [](unsigned char c) { return c < ' '; }))
+    if (name.empty() || password.empty() || std::ranges::any_of(text, [](unsigned char c) { return c < ' '; }))
       throw OutputError{place + "write NAME=PASSWORD in each line, without control characters"};
     if (passwords.contains(name)) throw OutputError{place + "an earlier line has the same user; remove one"};
     if (passwords.size() == kMostUsers) throw OutputError{place + "the file can have at most 1,000 users"};
@@ -126,9 +127,9 @@ Listeners::Listeners(const SecurityOptions& options, const std::vector<Applicati
     has_sasl = has_sasl || uses_sasl(protocol);
     if ((!application.mechanism.empty() && !uses_sasl(protocol)) ||
         (!application.client_auth.empty() && !uses_tls(protocol)))
-      throw OutputError{application.place.file + ":" + std::to_string(application.place.line) + ": the protocol of '" +
-                        application.name +
-                        "' lacks the SASL or TLS that its settings are for; set 'security.protocol'"};
+      throw OutputError{fmt::format(
+          "{}:{}: the protocol of '{}' lacks the SASL or TLS that its settings are for; set 'security.protocol'",
+          application.place.file, application.place.line, application.name)};
     if (uses_sasl(protocol) && !users.passwords.contains(user_of(application)))
       users.add(user_of(application), random_password());
   }

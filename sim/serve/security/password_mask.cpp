@@ -55,8 +55,7 @@ std::string_view leading_value(std::string_view text, std::string_view outer) {
     return until_quote(text.substr(quote + 1), text.substr(0, quote + 1));
   if (!outer.empty()) return until_quote(text, outer);
   std::size_t end = 0;
-  while (end < text.size() && std::string_view{" \t\r\n;&|"}.find(text[end]) == std::string_view::npos)
-    end += text[end] == '\\' ? 2 : 1;
+  while (end < text.size() && !std::string_view{" \t\r\n;&|"}.contains(text[end])) end += text[end] == '\\' ? 2 : 1;
   return text.substr(0, text.substr(0, end).find_last_not_of("\"'),") + 1);
 }
 
@@ -122,7 +121,7 @@ PasswordMask::PasswordMask(const std::string& users_file, const std::vector<std:
   for (const auto& [user, password] : read_passwords(users_file)) passwords_.insert(password);
   std::vector<std::string> sources;
   for (char** entry = environ; *entry != nullptr; ++entry) sources.emplace_back(*entry);
-  sources.insert(sources.end(), words.begin(), words.end());
+  sources.append_range(words);
   for (std::size_t i = 0; i < sources.size(); ++i) {
     std::vector<std::string_view> secrets = named_secrets(sources[i]);
     secrets.push_back(secret_argument(sources, i));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/serve/security/crypto.hpp"
 
 namespace kafkasim::sim::wire {
@@ -54,7 +56,7 @@ std::string SaslExchange::evaluate(std::string_view token) {
 }
 
 void SaslExchange::check_plain(std::string_view token) {
-  if (const auto fields = std::count(token.begin(), token.end(), '\0') + 1; fields != 3)
+  if (const auto fields = std::ranges::count(token, '\0') + 1; fields != 3)
     throw SaslFailure{"Invalid SASL/PLAIN response: expected 3 tokens, got " +
                       std::to_string(std::min<long>(fields, 4))};
   const std::string_view authorization_id = take_field(token, '\0');
@@ -84,13 +86,11 @@ std::string SaslExchange::challenge(std::string_view token) {
   const std::string name = unescaped_name(take_attribute(token, 'n'));
   const std::string_view client_nonce = take_attribute(token, 'r');
   const ScramCredential* credential = find_credential(users_->credentials, name, mechanism_);
-  if (credential == nullptr || client_nonce.empty() || token.find("tokenauth=true") != std::string_view::npos)
-    fail_scram();
+  if (credential == nullptr || client_nonce.empty() || token.contains("tokenauth=true")) fail_scram();
   if (has_id && authorization_id != name) throw SaslFailure{kOtherAuthorizationId};
   credential_ = *credential;
   nonce_ = std::string{client_nonce} + to_base64(random_bytes(18));
-  std::string answer =
-      "r=" + nonce_ + ",s=" + to_base64(credential_.salt) + ",i=" + std::to_string(credential_.iterations);
+  std::string answer = fmt::format("r={},s={},i={}", nonce_, to_base64(credential_.salt), credential_.iterations);
   first_messages_ = std::string{without_header} + "," + answer;
   return answer;
 }

@@ -9,6 +9,8 @@
 #include <cstdlib>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
 
@@ -37,7 +39,7 @@ fs::path only_running() {
     }
   if (ports.empty()) throw OutputError{"no `kafkasim serve` is running; start one first"};
   if (ports.size() == 1) return control_folder() / (ports.front() + ".sock");
-  std::sort(ports.begin(), ports.end());
+  std::ranges::sort(ports);
   throw OutputError{"several `kafkasim serve` are running; choose one with --port: " + joined(ports, ", ")};
 }
 
@@ -63,7 +65,7 @@ fs::path claim_control_path(std::int32_t first_port) {
   fs::path path = control_path(first_port);
   if (const int socket = connect_to(path); socket >= 0) {
     ::close(socket);
-    path.replace_filename(std::to_string(first_port) + "-" + std::to_string(::getpid()) + ".sock");
+    path.replace_filename(fmt::format("{}-{}.sock", first_port, ::getpid()));
   }
   fs::remove(path);
   return path;

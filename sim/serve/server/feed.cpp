@@ -185,8 +185,7 @@ void Feed::send(const View& view) {
 
 void Feed::on_response(std::int32_t connection, std::string_view frame) {
   constexpr std::size_t kLengthAndCorrelation = 8;
-  if (std::none_of(connections_.begin(), connections_.end(),
-                   [connection](const auto& known) { return known.second == connection; }))
+  if (std::ranges::none_of(connections_, [connection](const auto& known) { return known.second == connection; }))
     return;
   ByteReader reader{frame.substr(kLengthAndCorrelation)};
   const Data response = Data::read(find_api(kProduceKey)->response, reader, {kFeedProduceVersion});

@@ -53,9 +53,8 @@ std::string LineReader::take_lines() {
     if (count <= 0) break;
     partial_.append(chunk, static_cast<std::size_t>(count));
   }
-  const std::size_t end = partial_.size() >= kMostBytes && partial_.find('\n') == std::string::npos
-                              ? partial_.size()
-                              : partial_.rfind('\n') + 1;
+  const std::size_t end =
+      partial_.size() >= kMostBytes && !partial_.contains('\n') ? partial_.size() : partial_.rfind('\n') + 1;
   std::string lines = partial_.substr(0, end);
   partial_.erase(0, end);
   return lines;

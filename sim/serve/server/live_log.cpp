@@ -37,7 +37,7 @@ void LiveLog::follow_timeline(const World& world) {
                           {{"entry", entry_message(world, i)}, {"result", state.got}}});
     if (state.ended == kNever || std::exchange(entries_[i].ended, true)) continue;
     if (world.scenario().timeline[i].verb().stops_process)
-      starting_.insert(state.hosts.begin(), state.hosts.end());
+      starting_.insert_range(state.hosts);
     else
       print(state.ended, {"serve.entry-ends", {{"entry", entry_message(world, i)}}});
   }

@@ -4,6 +4,8 @@
 #include <csignal>
 #include <utility>
 
+#include "sim/common/util/strings.hpp"
+
 namespace kafkasim::sim::wire {
 namespace {
 
@@ -17,11 +19,10 @@ constexpr std::pair<std::string RunOutcome::*, std::string_view> kOutcomeEndings
 }  // namespace
 
 std::string RunOutcome::text() const {
-  std::string all_parts;
+  std::vector<std::string> parts;
   for (const auto& [member, ending] : kOutcomeEndings)
-    if (!(this->*member).empty())
-      all_parts.insert(0, this->*member + std::string{ending} + (all_parts.empty() ? "" : "; "));
-  return all_parts;
+    if (!(this->*member).empty()) parts.insert(parts.begin(), this->*member + std::string{ending});
+  return joined(parts, "; ");
 }
 
 RunOutcome RunOutcome::of(std::string_view text) {

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <ostream>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -17,8 +19,7 @@ namespace {
 
 bool has_applied_entry(const View& view) {
   const auto& entries = view.timeline().entries;
-  return std::any_of(entries.begin(), entries.end(),
-                     [](const EntryState& entry) { return entry.applied_at != kNever; });
+  return std::ranges::any_of(entries, [](const EntryState& entry) { return entry.applied_at != kNever; });
 }
 
 // The first application stands in for a worker that the scenario does not name.
@@ -29,11 +30,9 @@ HostIndex worker_host(const View& view) {
 
 bool has_recovered(const View& view) {
   const auto& entries = view.timeline().entries;
-  return !fault_has_begun(view) && std::none_of(entries.begin(), entries.end(), [](const EntryState& entry) {
-    return entry.status == EntryStatus::started;
-  }) && std::all_of(view.hosts().begin(), view.hosts().end(), [](const Host& host) {
-    return host.role != Role::broker || host.up();
-  });
+  return !fault_has_begun(view) &&
+         std::ranges::none_of(entries, [](const EntryState& entry) { return entry.status == EntryStatus::started; }) &&
+         std::ranges::all_of(view.hosts(), [](const Host& host) { return host.role != Role::broker || host.up(); });
 }
 
 }  // namespace
@@ -51,8 +50,8 @@ bool fault_has_begun(const View& view) {
 Processes::Processes(const SessionSettings& settings, const Scenario& scenario, ProcessHost& host, std::ostream& err)
     : settings_{settings}, host_{host}, err_{err} {
   const ProcessOptions& options = settings.processes;
-  const bool kills = std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                                 [](const Entry& entry) { return entry.is<verbs::KillWorker>(); });
+  const bool kills =
+      std::ranges::any_of(scenario.timeline, [](const Entry& entry) { return entry.is<verbs::KillWorker>(); });
   if (!settings.feed.empty()) feed_.emplace(settings.feed, settings.test.feed, kills, host);
   if (!options.command.empty() || !options.worker.empty()) scratch_.emplace("kafkasim-run");
   if (!options.command.empty()) command_.emplace(options.command, child_options("", kCommandLog));
@@ -101,9 +100,9 @@ void Processes::follow_termination(const View& view) {
   if (worker_->runs() && view.now() < terminated_at_ + kTerminationTime) return;
   const auto& groups = view.outside()->applications.at(worker_host(view)).groups;
   // The LeaveGroup request of the process may still be on its way.
-  const bool has_owner = std::any_of(groups.begin(), groups.end(), [&](GroupId group) {
+  const bool has_owner = std::ranges::any_of(groups, [&](GroupId group) {
     const auto& owners = view.outside()->groups.at(group).owners;
-    return std::any_of(owners.begin(), owners.end(), [](const auto& partition) {
+    return std::ranges::any_of(owners, [](const auto& partition) {
       return partition.second.back().released == kNever ||
              partition.second.back().release != OutsideOwner::Release::left;
     });
@@ -111,8 +110,7 @@ void Processes::follow_termination(const View& view) {
   terminated_at_ = kNever;
   worker_->restart(view.now());
   if (has_owner)
-    host_.add_entry("id: " + std::string{kRestartId} + std::to_string(++restarts_) +
-                    "-leaves, remove_members: " + std::string{kWorkerName});
+    host_.add_entry(fmt::format("id: {}{}-leaves, remove_members: {}", kRestartId, ++restarts_, kWorkerName));
 }
 
 void Processes::follow_feed(const View& view, HostIndex worker) {
@@ -148,9 +146,8 @@ bool Processes::restarts_worker(const View& view, HostIndex worker) {
     return false;
   const std::string id = std::string{kRestartId} + std::to_string(++restarts_);
   restart_at_ = view.now() + kBackoff;
-  host_.add_entry("id: " + id + (failure.empty() ? "" : std::string{kFailureId}) +
-                  ", note: the worker has exited with " + (failure.empty() ? "status 0" : failure) +
-                  " and starts again");
+  host_.add_entry(fmt::format("id: {}{}, note: the worker has exited with {} and starts again", id,
+                              failure.empty() ? "" : std::string{kFailureId}, failure.empty() ? "status 0" : failure));
   host_.add_entry("id: " + id + "-leaves, remove_members: " + view.host(worker).name);
   return true;
 }

@@ -12,8 +12,11 @@
 #include <optional>
 #include <ostream>
 
+#include <fmt/format.h>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
@@ -180,8 +183,7 @@ class Session final : public Outlet, public ProcessHost {
       throw OutputError{std::string{error.what()} + "; choose another first port with --port, or any with --port 0"};
     }
     control_path_ = claim_control_path(journal_->ports.front());
-    if (settings_.advertised_port)
-      std::iota(journal_->ports.begin(), journal_->ports.end(), *settings_.advertised_port);
+    if (settings_.advertised_port) std::ranges::iota(journal_->ports, *settings_.advertised_port);
     sockets_.listen_on_path(control_path_);
     for (std::size_t i = 0; i < applications().size(); ++i)
       security_variables_.push_back(listeners_.publish(i, addresses(i)));
@@ -190,11 +192,11 @@ class Session final : public Outlet, public ProcessHost {
 
   std::string addresses(std::size_t application) const {
     const std::string& host = journal_->host;
-    const std::string before = host.find(':') == std::string::npos ? host + ":" : "[" + host + "]:";
-    std::string text;
+    const std::string before = !host.contains(':') ? host + ":" : "[" + host + "]:";
+    std::vector<std::string> addresses;
     for (std::size_t i = 0; i < brokers_; ++i)
-      text += (i == 0 ? "" : ",") + before + std::to_string(journal_->ports[application * brokers_ + i]);
-    return text;
+      addresses.push_back(before + std::to_string(journal_->ports[application * brokers_ + i]));
+    return joined(addresses, ",");
   }
 
   // The first application stands in for one that the scenario lacks.
@@ -363,8 +365,8 @@ class Session final : public Outlet, public ProcessHost {
     const Catalogue& names = *world().plan->names;
     std::string text = line;
     for (const auto& [id, config] : metadata.topics)
-      if (!names.is_internal(id) && line.find(names.topic(id)) != std::string::npos)
-        text += "\n" + names.topic(id) + " " + std::to_string(metadata.partition_count(id));
+      if (!names.is_internal(id) && line.contains(names.topic(id)))
+        text += fmt::format("\n{} {}", names.topic(id), metadata.partition_count(id));
     return text;
   }
 
@@ -381,8 +383,7 @@ class Session final : public Outlet, public ProcessHost {
       if (target.partition >= 0 &&
           View{world()}.metadata().partition({View{world()}.topic(target.name), target.partition}) == nullptr)
         return problem =
-                   printable_line("there is no partition " + target.name + "-" + std::to_string(target.partition)) +
-                   "\n",
+                   printable_line(fmt::format("there is no partition {}-{}", target.name, target.partition)) + "\n",
                std::nullopt;
     told_ = std::move(told);
     simulation_.add_told_entries(longer);

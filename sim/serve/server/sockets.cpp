@@ -6,6 +6,7 @@
 
 #include <utility>
 // Boost 1.74 needs <utility> first.
+#include <fmt/format.h>
 #include <boost/asio/basic_socket_acceptor.hpp>
 #include <boost/asio/generic/stream_protocol.hpp>
 #include <boost/asio/io_context.hpp>
@@ -153,7 +154,7 @@ AddressKind kind_of_address(const std::string& address) {
 
 std::int32_t Sockets::listen_on_port(const std::string& address, std::int32_t port) {
   asio::ip::tcp::endpoint endpoint{asio::ip::make_address(address), static_cast<std::uint16_t>(port)};
-  const Listener& listener = state_->add_listener(endpoint, "port " + std::to_string(port) + " of " + address);
+  const Listener& listener = state_->add_listener(endpoint, fmt::format("port {} of {}", port, address));
   std::memcpy(endpoint.data(), listener.endpoint.data(), listener.endpoint.size());
   return endpoint.port();
 }

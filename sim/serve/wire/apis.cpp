@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 namespace kafkasim::sim::wire {
 namespace {
 
@@ -222,7 +224,7 @@ const std::vector<Api>& apis() {
 }
 
 const Api* find_api(int key) {
-  const auto found = std::find_if(apis().begin(), apis().end(), [key](const Api& api) { return api.key == key; });
+  const auto found = std::ranges::find_if(apis(), [key](const Api& api) { return api.key == key; });
   return found == apis().end() ? nullptr : &*found;
 }
 
@@ -248,11 +250,11 @@ DecodedRequest read_request(std::string_view frame, int journal) {
   if (key >= kFirstShareKey && key <= kLastShareKey) throw BadInput{"share groups are not served"};
   if (api == nullptr || api->journal > journal) throw BadInput{"the API key " + std::to_string(key) + " is not served"};
   const auto bad_request = [&](const std::string& problem) {
-    return BadInput{std::string{api->name} + " version " + std::to_string(number) + problem};
+    return BadInput{fmt::format("{} version {}{}", api->name, number, problem)};
   };
   if (number < api->first || number > api->last) {
     if (key == kApiVersionsKey) return {*api, std::nullopt, correlation, {}, Data{api->request}};
-    throw bad_request(" is not served; Kafka 4.3 has " + std::to_string(api->first) + " to " + std::to_string(api->last));
+    throw bad_request(fmt::format(" is not served; Kafka 4.3 has {} to {}", api->first, api->last));
   }
   const Version version{number, number >= api->flexible};
   const std::string_view client_id = reader.take(std::max<std::int64_t>(reader.integer(2), 0));

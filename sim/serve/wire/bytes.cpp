@@ -2,14 +2,14 @@
 
 #include <xxhash.h>
 
+#include <fmt/format.h>
 #include <boost/crc.hpp>
 
 namespace kafkasim::sim::wire {
 
 std::string_view ByteReader::take(std::int64_t count) {
   if (count < 0 || count > std::ssize(rest_))
-    throw BadInput{"a field of " + std::to_string(count) + " bytes begins " + std::to_string(rest_.size()) +
-                   " bytes before the end"};
+    throw BadInput{fmt::format("a field of {} bytes begins {} bytes before the end", count, rest_.size())};
   const std::string_view taken = rest_.substr(0, static_cast<std::size_t>(count));
   rest_.remove_prefix(taken.size());
   return taken;

@@ -4,6 +4,8 @@
 #include <charconv>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "core/base/invariant.hpp"
 
 namespace kafkasim::sim::wire {
@@ -129,7 +131,7 @@ void Data::fill(ByteReader& reader, Version version, std::int64_t& budget) {
     if (null_ && (version.number < layout.nullable || list_ != layout.list))
       throw BadInput{"'" + std::string{layout.name} + "' is null"};
     if (length > std::ssize(reader.rest()) || (is_string && length > kMaxString))
-      throw BadInput{"'" + std::string{layout.name} + "' has the impossible length " + std::to_string(length)};
+      throw BadInput{fmt::format("'{}' has the impossible length {}", layout.name, length)};
     if (!list_ && !null_) view_ = reader.take(length);
     for (std::int64_t i = 0; list_ && i < length; ++i)
       items_.emplace_back(Data{layout, false}).fill(reader, version, budget);
@@ -189,8 +191,7 @@ void Data::write_members(std::string& out, Version version) const {
 }
 
 bool Data::has(std::string_view name) const {
-  return std::any_of(members_.begin(), members_.end(),
-                     [name](const Data& member) { return member.layout_->name == name; });
+  return std::ranges::any_of(members_, [name](const Data& member) { return member.layout_->name == name; });
 }
 
 const Data& Data::operator[](std::string_view name) const {

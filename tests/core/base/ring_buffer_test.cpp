@@ -49,7 +49,7 @@ TEST_CASE("a ring buffer behaves like std::deque at any position of its front", 
       REQUIRE(copy == ring);
       ring = copy;
     }
-    REQUIRE(std::equal(ring.begin(), ring.end(), model.begin(), model.end()));
+    REQUIRE(std::ranges::equal(ring, model));
     longest = std::max(longest, model.size());
   }
   CHECK(longest > 64);

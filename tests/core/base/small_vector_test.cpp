@@ -44,8 +44,7 @@ TEMPLATE_TEST_CASE("a SmallVector behaves like a vector, inline and on the heap"
       small = std::exchange(other, {});
       model = std::exchange(other_model, {});
     }
-    for (const auto& [actual, expected] : pairs)
-      REQUIRE(std::equal(actual.begin(), actual.end(), expected.begin(), expected.end()));
+    for (const auto& [actual, expected] : pairs) REQUIRE(std::ranges::equal(actual, expected));
     REQUIRE(sim::hash_state(small) == sim::hash_state(model));
     ++(model.size() > 3 ? heap_steps : inline_steps);
   }

@@ -15,7 +15,7 @@ TEST_CASE("stable_order sorts as std::stable_sort does", "[base]") {
     std::vector<Element> elements;
     for (int i = 0; i < size; ++i) elements.emplace_back(random.below(10), i);
     std::vector<Element> expected = elements;
-    std::stable_sort(expected.begin(), expected.end(), by_key);
+    std::ranges::stable_sort(expected, by_key);
     stable_order(elements, by_key);
     REQUIRE(elements == expected);
   }

@@ -3,6 +3,9 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/protocol/topic_settings.hpp"
 #include "tests/core/broker/cluster.hpp"
 #include "tests/core/broker/requests.hpp"
@@ -32,10 +35,10 @@ void write(Cluster& cluster, const std::vector<KeyHash>& keys) {
 }
 
 std::string offsets(Cluster& cluster, std::int32_t broker) {
-  std::string text;
+  std::vector<std::string> texts;
   for (const Batch& batch : cluster.broker(broker).partition(kOrders)->log().batches())
-    if (batch.record_count > 0) text += (text.empty() ? "" : " ") + std::to_string(batch.base_offset.value());
-  return text;
+    if (batch.record_count > 0) texts.push_back(std::to_string(batch.base_offset.value()));
+  return fmt::to_string(fmt::join(texts, " "));
 }
 
 /// The times, in seconds, at which the broker rewrote a segment.

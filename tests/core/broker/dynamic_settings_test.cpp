@@ -1,6 +1,9 @@
 // Settings that change while a broker runs (DynamicBrokerConfig, KIP-226).
 #include <vector>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/protocol/topic_settings.hpp"
 #include "tests/core/broker/cluster.hpp"
 #include "tests/core/broker/requests.hpp"
@@ -240,10 +243,10 @@ TEST_CASE("a per-broker setting overrides the cluster default, which overrides t
     return BrokerSettingsRecord{broker, setting("message.max.bytes", change)};
   };
   const auto limits = [](Cluster& cluster) {
-    std::string text;
+    std::vector<std::string> texts;
     for (const std::int32_t id : {1, 2})
-      text += (text.empty() ? "" : " ") + std::to_string(cluster.broker(id).replicas().config().message_max_bytes);
-    return text;
+      texts.push_back(std::to_string(cluster.broker(id).replicas().config().message_max_bytes));
+    return fmt::to_string(fmt::join(texts, " "));
   };
   BrokerConfig file;
   file.message_max_bytes = 900;

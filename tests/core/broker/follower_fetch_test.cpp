@@ -1,4 +1,6 @@
 // Fetches by followers and at followers, during truncation, shutdown, reconnection and idle periods.
+#include <algorithm>
+
 #include "tests/core/broker/cluster.hpp"
 #include "tests/core/broker/requests.hpp"
 #include "tests/support/catch.hpp"
@@ -99,8 +101,7 @@ TEST_CASE("the list of a fetch finds each partition at its position, also after 
     for (const std::size_t kept : {std::size_t{0}, request.size() / 2, std::size_t{1}}) {
       std::rotate(request.begin() + kept, request.begin() + kept + 1, request.end());
       list.renew(kept, FetchRequest::Partitions{request});
-      CHECK(
-          std::all_of(list.begin(), list.end(), [&](const auto& part) { return list.find(part.partition) == &part; }));
+      CHECK(std::ranges::all_of(list, [&](const auto& part) { return list.find(part.partition) == &part; }));
       CHECK(list.find({TopicId{1}, 0}) == nullptr);
     }
   }

@@ -3,6 +3,9 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/broker/channels.hpp"
 #include "core/broker/transaction/broker_sender.hpp"
 #include "core/broker/transaction/marker_sender.hpp"
@@ -90,11 +93,11 @@ struct VerifierBench {
   }
   /// The transactional ids in the requests of the last turn, such as "2 3".
   std::string requested_ids() const {
-    std::string ids;
+    std::vector<std::string> ids;
     for (const auto& request : sent<AddPartitionsToTxnRequest>(steps))
       for (const auto& transaction : request.transactions)
-        ids += (ids.empty() ? "" : " ") + std::to_string(transaction.transactional_id.value());
-    return ids;
+        ids.push_back(std::to_string(transaction.transactional_id.value()));
+    return fmt::to_string(fmt::join(ids, " "));
   }
   /// The time to which the last turn set this timer, or kNever.
   Instant timer_deadline(TransactionTimer timer) const {

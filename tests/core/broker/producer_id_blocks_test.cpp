@@ -9,8 +9,8 @@ namespace kafkasim::core::test::producer_id_blocks_test {
 namespace {
 
 std::ptrdiff_t block_requests(const Cluster& cluster) {
-  return std::count_if(cluster.to_controller.begin(), cluster.to_controller.end(),
-                       [](const std::string& line) { return line.find("AllocateProducerIds") != std::string::npos; });
+  return std::ranges::count_if(cluster.to_controller,
+                               [](const std::string& line) { return line.contains("AllocateProducerIds"); });
 }
 
 }  // namespace

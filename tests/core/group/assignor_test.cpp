@@ -4,6 +4,9 @@
 #include <map>
 #include <sstream>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "tests/support/catch.hpp"
 
 namespace assignor_test {
@@ -54,13 +57,13 @@ struct Group {
   }
 
   std::string assigned(const Assignor& assignor) const {
-    std::string text;
+    std::vector<std::string> texts;
     for (const auto& [member, assignment] : assignor.assign(members, topics)) {
-      text += (text.empty() ? "" : " ") + member + "=";
-      for (std::size_t i = 0; i < assignment.size(); ++i)
-        text += (i == 0 ? "" : ",") + names.at(assignment[i].topic) + "-" + std::to_string(assignment[i].partition);
+      std::vector<std::string> partitions;
+      for (const auto& one : assignment) partitions.push_back(fmt::format("{}-{}", names.at(one.topic), one.partition));
+      texts.push_back(fmt::format("{}={}", member, fmt::join(partitions, ",")));
     }
-    return text;
+    return fmt::to_string(fmt::join(texts, " "));
   }
 
   std::map<std::string, TopicId> ids;
@@ -85,14 +88,13 @@ void place(Group& group, int copies, const std::string& brokers, const std::stri
 }
 
 std::string sorted(const std::string& result) {
-  std::string text;
+  std::vector<std::string> texts;
   for (const std::string& member : words(result, ' ')) {
     std::vector<std::string> list = words(member.substr(member.find('=') + 1), ',');
     std::sort(list.begin(), list.end());
-    text += (text.empty() ? "" : " ") + member.substr(0, member.find('=') + 1);
-    for (std::size_t i = 0; i < list.size(); ++i) text += (i == 0 ? "" : ",") + list[i];
+    texts.push_back(fmt::format("{}{}", member.substr(0, member.find('=') + 1), fmt::join(list, ",")));
   }
-  return text;
+  return fmt::to_string(fmt::join(texts, " "));
 }
 
 }  // namespace

@@ -3,6 +3,9 @@
 #include <random>
 #include <sstream>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/group/assignor/assignor.hpp"
 #include "core/group/assignor/assignor_order.hpp"
 #include "tests/support/catch.hpp"
@@ -48,9 +51,7 @@ struct Group {
     }
   }
 
-  static bool has(const Assignment& partitions, TopicPartition tp) {
-    return std::find(partitions.begin(), partitions.end(), tp) != partitions.end();
-  }
+  static bool has(const Assignment& partitions, TopicPartition tp) { return std::ranges::contains(partitions, tp); }
 
   const AssignorMember* owner(TopicPartition tp) const {
     for (const AssignorMember& member : members)
@@ -60,14 +61,14 @@ struct Group {
 
   /// "A:b0c2 B:" means that A owns b-0 and c-2, and that B owns nothing.
   std::string assignment() const {
-    std::string text;
+    std::vector<std::string> texts;
     for (const AssignorMember& member : members) {
-      text += (text.empty() ? "" : " ") + member.member_id + ":";
+      std::string& text = texts.emplace_back(member.member_id + ":");
       for (const AssignorTopic& topic : topics)
         for (std::int32_t i = 0; i < topic.partitions; ++i)
           if (has(member.owned, {topic.id, i})) text += topic.name + std::to_string(i);
     }
-    return text;
+    return fmt::to_string(fmt::join(texts, " "));
   }
 
   std::vector<AssignorTopic> topics{{TopicId{0}, "a", 4}, {TopicId{1}, "b", 4}, {TopicId{2}, "c", 3},

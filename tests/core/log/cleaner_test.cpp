@@ -5,6 +5,9 @@
 #include <string>
 #include <string_view>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/log/record_keys.hpp"
 #include "core/protocol/record_size.hpp"
 #include "tests/core/log/batches.hpp"
@@ -56,27 +59,26 @@ char letter_of(kafkasim::KeyHash key) {
 
 /// The offsets and keys of the remaining records, such as "0a 3-b".
 std::string records(const Log& log) {
-  std::string text;
+  std::vector<std::string> texts;
   for (const Batch& batch : log.batches()) {
     if (batch.kind == Batch::Kind::control) continue;
     each_record(batch, [&](std::size_t, std::int32_t delta, const RecordKey& key) {
-      text += (text.empty() ? "" : " ") + std::to_string((batch.base_offset + delta).value()) +
-              (key.tombstone ? "-" : "") + letter_of(key.key);
+      texts.push_back(std::to_string((batch.base_offset + delta).value()) + (key.tombstone ? "-" : "") +
+                      letter_of(key.key));
     });
   }
-  return text;
+  return fmt::to_string(fmt::join(texts, " "));
 }
 
 /// The base offset and the size in bytes of each segment, such as "0:365 10:0".
 std::string segments(const Log& log) {
-  std::string text;
+  std::vector<std::string> texts;
   for (std::size_t i = 0; i < log.segments().size(); ++i) {
     const bool last = i + 1 == log.segments().size();
     const std::int64_t end = last ? log.end_position() : log.segments()[i + 1].position;
-    text += (text.empty() ? "" : " ") + std::to_string(log.segments()[i].base.value()) + ":" +
-            std::to_string(end - log.segments()[i].position);
+    texts.push_back(fmt::format("{}:{}", log.segments()[i].base.value(), end - log.segments()[i].position));
   }
-  return text;
+  return fmt::to_string(fmt::join(texts, " "));
 }
 
 /// Runs one compaction pass. Returns the offset at which the next pass begins.

@@ -1,4 +1,5 @@
 // Reading and replicating compacted logs, in which batches lack some or all of their records or are missing entirely.
+#include <algorithm>
 #include <random>
 #include <set>
 #include <sstream>
@@ -90,7 +91,7 @@ TEST_CASE("a compacted log can be read to its end and searched by timestamp", "[
       add_records(batch, with_markers);
     }
     for (std::int64_t second = 0; second < source.end; ++second) {
-      const auto next = std::lower_bound(with_markers.begin(), with_markers.end(), second);
+      const auto next = std::ranges::lower_bound(with_markers, second);
       CHECK(log.offset_for_time(kStart + 1s * second) == (next == with_markers.end() ? Offset{} : Offset{*next}));
     }
   }
@@ -136,7 +137,7 @@ TEST_CASE("a consumer reads each record of a compacted log once and advances wit
     config.auto_offset_reset = OffsetReset::earliest;
     config.max_poll_records = 1 + random.below(7);
     FakeCluster cluster{config, false};
-    cluster.logs[orders(0)].batches.assign(source.batches.begin(), source.batches.end());
+    cluster.logs[orders(0)].batches.assign_range(source.batches);
     Offsets seen;
     for (int polls = 0; cluster.consumer.position(orders(0)) != Offset{source.end}; ++polls) {
       REQUIRE(polls < 1000);

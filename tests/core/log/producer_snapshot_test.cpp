@@ -1,6 +1,9 @@
 // The producer state of a log after expiration, truncation and restart (R4.6, R4.7).
 #include <string>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "tests/core/log/batches.hpp"
 #include "tests/support/catch.hpp"
 
@@ -25,10 +28,10 @@ Log two_producer_log() {
 
 /// Each producer id with the number of its cached batches, such as "7x1 8x1".
 std::string producer_summary(const Log& log) {
-  std::string text;
+  std::vector<std::string> texts;
   for (const auto& [id, entry] : log.producers().entries())
-    text += (text.empty() ? "" : " ") + std::to_string(id.value()) + "x" + std::to_string(entry.batches.size());
-  return text;
+    texts.push_back(fmt::format("{}x{}", id.value(), entry.batches.size()));
+  return fmt::to_string(fmt::join(texts, " "));
 }
 
 }  // namespace

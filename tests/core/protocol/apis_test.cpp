@@ -2,6 +2,8 @@
 #include <string>
 #include <type_traits>
 
+#include <fmt/format.h>
+
 #include "core/protocol/message.hpp"
 #include "tests/support/catch.hpp"
 
@@ -25,7 +27,7 @@ TEST_CASE("the APIs have Kafka's names and keys, and keep their order", "[protoc
       "AlterPartitionReassignments=45 ";
   std::string actual;
   for (std::size_t api = 0; api < std::size(kApiTable); ++api)
-    actual += std::string{api_name(api)} + "=" + std::to_string(api_key(api)) + " ";
+    actual += fmt::format("{}={} ", api_name(api), api_key(api));
   CHECK(actual.substr(0, expected.size()) == expected);  // new rows may follow
 }
 

@@ -4,6 +4,9 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/queue/message.hpp"
 
 namespace kafkasim::queue {
@@ -15,11 +18,11 @@ inline Message order(std::int64_t number, std::int64_t group = -1) {
 
 /// Formats deliveries as "worker:number", such as "1:0 2:1 1:2*". A star marks a redelivery.
 inline std::string text(const std::vector<Delivery>& deliveries) {
-  std::string result;
+  std::vector<std::string> texts;
   for (const Delivery& delivery : deliveries)
-    result += (result.empty() ? "" : " ") + std::to_string(delivery.worker.value()) + ":" +
-              std::to_string(delivery.message.number) + (delivery.times > 1 ? "*" : "");
-  return result;
+    texts.push_back(
+        fmt::format("{}:{}{}", delivery.worker.value(), delivery.message.number, delivery.times > 1 ? "*" : ""));
+  return fmt::to_string(fmt::join(texts, " "));
 }
 
 }  // namespace kafkasim::queue

@@ -87,8 +87,8 @@ class QuorumFixture : public Choices {
 
   void run_until(Instant end) {
     while (true) {
-      const auto first = std::min_element(nodes_.begin(), nodes_.end(),
-                                          [](const auto& a, const auto& b) { return a.second.timer < b.second.timer; });
+      const auto first = std::ranges::min_element(
+          nodes_, [](const auto& a, const auto& b) { return a.second.timer < b.second.timer; });
       const Instant arrival = messages_.empty() ? kNever : messages_.begin()->first;
       now_ = std::min({end, arrival, first->second.timer});
       if (now_ == arrival) {

@@ -3,6 +3,9 @@
 #include <map>
 #include <sstream>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/share/share_state.hpp"
 #include "tests/support/catch.hpp"
 
@@ -17,12 +20,11 @@ constexpr SharePartitionKey kShareKey{GroupId{0}, {TopicId{0}, 0}};
 
 // "3-5x2" names the offsets 3 to 5 with delivery count 2.
 std::string batches_text(const std::vector<ShareStateBatch>& batches, bool with_state) {
-  std::string text;
-  for (const ShareStateBatch& batch : batches) {
-    text += (text.empty() ? "" : " ") + std::to_string(batch.first.value()) + "-" + std::to_string(batch.last.value()) +
-            "x" + std::to_string(batch.delivery_count) + (with_state ? ":" + std::string{name(batch.state)} : "");
-  }
-  return text;
+  std::vector<std::string> texts;
+  for (const ShareStateBatch& batch : batches)
+    texts.push_back(fmt::format("{}-{}x{}{}", batch.first.value(), batch.last.value(), batch.delivery_count,
+                                with_state ? ":" + std::string{name(batch.state)} : ""));
+  return fmt::to_string(fmt::join(texts, " "));
 }
 
 // A share-partition with its log and its share coordinator, driven by commands.

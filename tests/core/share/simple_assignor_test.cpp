@@ -81,9 +81,9 @@ TEST_CASE("the simple assignor leaves no partition and no member out while membe
         for (const TopicPartition tp : targets[index]) ++owners[static_cast<std::size_t>(tp.partition)];
       }
       INFO(partitions << " partitions, step " << step);
-      CHECK(std::none_of(targets.begin(), targets.end(), [](const auto& target) { return target.empty(); }));
-      CHECK(*std::min_element(owners.begin(), owners.end()) >= 1);
-      CHECK(*std::max_element(owners.begin(), owners.end()) <= (std::ssize(members) + partitions - 1) / partitions);
+      CHECK(std::ranges::none_of(targets, [](const auto& target) { return target.empty(); }));
+      CHECK(*std::ranges::min_element(owners) >= 1);
+      CHECK(*std::ranges::max_element(owners) <= (std::ssize(members) + partitions - 1) / partitions);
     }
   }
 }

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "core/transaction/coordinator.hpp"
 #include "tests/support/choices.hpp"
 
@@ -139,9 +141,8 @@ class Bench {
   std::string state() const {
     const TransactionMetadata* const metadata = coordinator.transaction(kTransfers);
     if (metadata == nullptr) return "unknown";
-    return std::string{name(metadata->current().state)} + " " +
-           std::to_string(metadata->current().producer_id.value()) + "/" +
-           std::to_string(metadata->current().producer_epoch.value());
+    return fmt::format("{} {}/{}", name(metadata->current().state), metadata->current().producer_id.value(),
+                       metadata->current().producer_epoch.value());
   }
 
  private:

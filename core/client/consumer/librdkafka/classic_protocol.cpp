@@ -89,7 +89,7 @@ void Consumer::Librdkafka::on_classic_response(Consumer& self, const consumer::P
     if (error == ErrorCode::REBALANCE_IN_PROGRESS) {
       self.member_.request_rejoin();
       const auto is_missing = [&self](TopicId topic) { return !self.metadata_.knows(topic); };
-      if (!self.matching_ && std::any_of(self.topics_.begin(), self.topics_.end(), is_missing)) {
+      if (!self.matching_ && std::ranges::any_of(self.topics_, is_missing)) {
         self.metadata_.ask_at_once();  // L-47
         awaited_metadata_ = self.metadata_.version();
       }

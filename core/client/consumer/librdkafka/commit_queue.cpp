@@ -78,8 +78,8 @@ void Consumer::Librdkafka::send_commit(Consumer& self, std::list<Commit>::iterat
 
 void Consumer::Librdkafka::on_commit_response(Consumer& self, const consumer::PendingRequest& request, ErrorCode error,
                                               Turn& turn) {
-  const auto commit = std::find_if(sent_commits_.begin(), sent_commits_.end(),
-                                   [&](const Commit& sent) { return sent.request == request.context.lookup; });
+  const auto commit =
+      std::ranges::find_if(sent_commits_, [&](const Commit& sent) { return sent.request == request.context.lookup; });
   INVARIANT(commit != sent_commits_.end(), "a commit has one outcome");
   if (error == ErrorCode::NONE) {
     OffsetsCommitted note;

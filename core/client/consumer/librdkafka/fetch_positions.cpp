@@ -16,10 +16,9 @@ template <class Message>
 const typename Message::Partition* successful(const Message* response, std::size_t index, TopicPartition tp) {
   if (response == nullptr) return nullptr;
   const auto& entries = response->partitions;
-  const auto found =
-      index < entries.size() && entries[index].partition == tp
-          ? entries.begin() + static_cast<std::ptrdiff_t>(index)
-          : std::find_if(entries.begin(), entries.end(), [tp](const auto& entry) { return entry.partition == tp; });
+  const auto found = index < entries.size() && entries[index].partition == tp
+                         ? entries.begin() + static_cast<std::ptrdiff_t>(index)
+                         : std::ranges::find_if(entries, [tp](const auto& entry) { return entry.partition == tp; });
   return found != entries.end() && found->error == ErrorCode::NONE ? &*found : nullptr;
 }
 

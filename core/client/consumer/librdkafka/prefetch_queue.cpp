@@ -91,8 +91,8 @@ void PrefetchQueue::take_front(std::int32_t count, PartitionState& partition, Fe
     partition.position.offset_epoch = entry.epoch;
     if (partition.high_watermark.known())
       partition.recorded_lag = std::max<std::int64_t>(0, partition.high_watermark - partition.position.offset);
-    auto* const moved = std::find_if(out.next_offsets.begin(), out.next_offsets.end(),
-                                     [tp](const auto& position) { return position.first == tp; });
+    auto* const moved =
+        std::ranges::find_if(out.next_offsets, [tp](const auto& position) { return position.first == tp; });
     if (moved == out.next_offsets.end())
       out.next_offsets.emplace_back(tp, partition.position.offset);
     else

@@ -171,11 +171,11 @@ void Prefetcher::on_fetched(const PendingRequest& request, FetchResponse* respon
     for (const TopicPartition tp : current) backoffs_[tp] = error_backoff(context);
     return;
   }
-  std::sort(current.begin(), current.end());
+  std::ranges::sort(current);
   std::set<ErrorCode> errors;
   for (FetchResponse::Partition& data : response->partitions) {
     if (data.error != ErrorCode::NONE) errors.insert(data.error);
-    if (std::binary_search(current.begin(), current.end(), data.partition)) on_partition(data, context);
+    if (std::ranges::binary_search(current, data.partition)) on_partition(data, context);
   }
   for (const ErrorCode error : errors) context.turn.out.note(ClientError{"Fetch", error});
 }
@@ -213,8 +213,9 @@ void Prefetcher::on_partition(FetchResponse::Partition& data, const PrefetchCont
   fetch.next_offset = partition.position.offset;
   fetch.batches = std::move(data.records);
   fetch.aborted = std::move(data.aborted_transactions);
-  std::sort(fetch.aborted.begin(), fetch.aborted.end(),
-            [](const AbortedTransaction& a, const AbortedTransaction& b) { return a.first_offset < b.first_offset; });
+  std::ranges::sort(fetch.aborted, [](const AbortedTransaction& a, const AbortedTransaction& b) {
+    return a.first_offset < b.first_offset;
+  });
   queue_.append(fetch);
   partition.position.offset = fetch.next_offset;
   partition.position.offset_epoch = fetch.last_epoch;

@@ -86,8 +86,8 @@ void Consumer::Librdkafka::begin_callback(Consumer& self, Turn& turn) {
   AssignmentChange change = *running_;
   if (change.revoked && change.added) {
     std::vector<TopicPartition> added = *std::exchange(change.added, std::nullopt);
-    std::sort(added.begin(), added.end());
-    std::erase_if(change.all, [&](TopicPartition tp) { return std::binary_search(added.begin(), added.end(), tp); });
+    std::ranges::sort(added);
+    std::erase_if(change.all, [&](TopicPartition tp) { return std::ranges::binary_search(added, tp); });
   }
   self.take_over(std::move(change), turn);
 }

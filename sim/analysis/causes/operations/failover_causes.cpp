@@ -23,8 +23,7 @@ Stamp failover_stamp(const Analyzer& analyzer, const MovedClient& client) {
 // The producer's own failover, or else the first one of the run.
 const MovedClient& failover_for(const MirrorState& state, std::string_view producer) {
   if (const MovedClient* own = state.find_moved(producer)) return *own;
-  return std::min_element(state.moved.begin(), state.moved.end(),
-                          [](const auto& a, const auto& b) { return a.second.at < b.second.at; })
+  return std::ranges::min_element(state.moved, [](const auto& a, const auto& b) { return a.second.at < b.second.at; })
       ->second;
 }
 
@@ -58,7 +57,7 @@ Explanation explain_unreadable(const Analyzer& analyzer, TopicPartition tp, Inst
     explanation.emphasize(explanation.steps.back().clause);
   }
   for (const BrokerId broker : partition->replicas) {
-    const bool in_sync = std::count(isr.begin(), isr.end(), broker) > 0;
+    const bool in_sync = std::ranges::contains(isr, broker);
     const ImpairmentId outage = index.outage_of(index.host_of(broker), at, at);
     if (in_sync == too_few || !outage) continue;
     if (!too_few) explanation.cause = Cause::isr_waits_for_the_slowest;
@@ -274,7 +273,7 @@ class ResumedGroupAnalysis {
     const bool same = client_.offsets == FailoverOffsets::same;
     Explanation explanation{.cause = same && resumed.committed >= 0 ? Cause::offsets_differ_between_clusters
                                                                     : Cause::failover_without_offsets};
-    const bool listed = std::find(spec_.groups.begin(), spec_.groups.end(), group_.name) != spec_.groups.end();
+    const bool listed = std::ranges::contains(spec_.groups, group_.name);
     if (same && resumed.committed >= 0)
       Analyzer::cite(explanation, {resumed.reset ? "failover.same-out-of-range" : "failover.same"});
     else if (same)
@@ -301,9 +300,8 @@ class ResumedGroupAnalysis {
               .steps = {{"failover.translation", {{"lag", spec_.offset_lag_max}}}}};
     if (cause == Redelivery::mirror_duplicate) {
       const std::vector<TargetRun>& runs = analyzer_.index.view.mirror()->partitions.at(tp).remote.runs;
-      const auto first = std::find_if(runs.begin(), runs.end(), [&](const TargetRun& run) {
-        return run.duplicate && run.offset + run.count > resumed.remote_start;
-      });
+      const auto first = std::ranges::find_if(
+          runs, [&](const TargetRun& run) { return run.duplicate && run.offset + run.count > resumed.remote_start; });
       return explain_mirror_duplicates(analyzer_, first->written);
     }
     const Instant at = resumed.checkpoint->at;

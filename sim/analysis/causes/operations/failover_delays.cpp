@@ -21,8 +21,7 @@ Duration usual_mirror_wait(const Analyzer& analyzer) { return 3 * analyzer.index
 // Whether the mirror's write before that of `run` was too full for the next batch.
 bool follows_full_fetch(const TargetLog& log, const TargetRun& run, const MirrorSpec& spec) {
   const auto written_from = [&](Instant at) {
-    return std::partition_point(log.runs.begin(), log.runs.end(),
-                                [at](const TargetRun& other) { return other.written < at; });
+    return std::ranges::partition_point(log.runs, [at](const TargetRun& other) { return other.written < at; });
   };
   const auto first = written_from(run.written - 2 * spec.latency), own = written_from(run.written);
   std::int64_t bytes = own->batch->size_bytes;
@@ -55,8 +54,7 @@ ImpairmentId mirror_fault(const Analyzer& analyzer, std::optional<HostIndex> pee
   ImpairmentId found;
   for (std::size_t id = 0; id < analyzer.facts.impairments.size(); ++id) {
     const Impairment& fault = analyzer.facts.impairments[id];
-    const bool cut =
-        fault.kind == ImpairmentKind::partitioned && std::any_of(fault.links.begin(), fault.links.end(), separates);
+    const bool cut = fault.kind == ImpairmentKind::partitioned && std::ranges::any_of(fault.links, separates);
     if ((cut || (is_process_outage(fault.kind) && fault.host == mirror)) && fault.begin.at <= to && fault.end.at > from)
       found = id;
   }
@@ -228,8 +226,8 @@ void FailoverDelays::add_transfers(HostIndex member, TopicPartition tp, bool rem
   const MirroredPartition& logs = analyzer_.index.view.mirror()->partitions.at(tp);
   const std::vector<TargetRun>& runs = (remote ? logs.remote : logs.local).runs;
   std::int64_t next = remote ? client_.partitions.at(tp).remote_start : client_.partitions.at(tp).local_start;
-  auto run = std::partition_point(runs.begin(), runs.end(),
-                                  [next](const TargetRun& other) { return other.offset + other.count <= next; });
+  auto run =
+      std::ranges::partition_point(runs, [next](const TargetRun& other) { return other.offset + other.count <= next; });
   const auto take = [&](std::int32_t count, Instant delivered, std::int64_t known) {
     const Payload* payload = history.payload(run->batch->payload);
     // A duplicate begins to wait for the mirror when the mirror writes it.
@@ -360,8 +358,7 @@ Explanation FailoverDelays::explain_lag(Instant at) const {
   IdMap<HostIndex, std::int64_t> unread;
   for (const Transfer& transfer : transfers_)
     if (transfer.readable <= at && transfer.delivered >= at) unread[transfer.member] += transfer.count;
-  const auto most =
-      std::max_element(unread.begin(), unread.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+  const auto most = std::ranges::max_element(unread, [](const auto& a, const auto& b) { return a.second < b.second; });
   return most == unread.end() ? Explanation{.steps = {{"failover.estimate"}}} : explain_backlog(most->first, at);
 }
 

@@ -1,6 +1,7 @@
 // Makes the cause of a wait agree with the measured bottleneck, and names the thought experiments on disks.
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
+
 #include "sim/analysis/causes/operations/compression.hpp"
 #include "sim/analysis/causes/waits/listed_causes.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -35,7 +36,7 @@ void listed_causes::apply_load(Chain chain, ListedCause& cause) {
   Explanation explanation{.cause = cause.step.cause};
   const std::optional<BottleneckFigures>& bottleneck = analyzer.result.bottleneck;
   const auto saturated = [&](HostIndex host) {
-    return bottleneck && has_element(bottleneck->hosts, analyzer.index.host_fact(host).name);
+    return bottleneck && std::ranges::contains(bottleneck->hosts, analyzer.index.host_fact(host).name);
   };
   std::optional<HostIndex> on_the_way;
   for (const WaitId id : chain.chain) {

@@ -21,8 +21,7 @@ void cite_registry_faults(const Analyzer& analyzer, const SchemaEvent& event, Ex
     const Impairment& fault = analyzer.facts.impairments[id];
     const bool hits = is_process_outage(fault.kind)
                           ? fault.host == registry
-                          : fault.kind == ImpairmentKind::partitioned &&
-                                std::any_of(fault.links.begin(), fault.links.end(), separates);
+                          : fault.kind == ImpairmentKind::partitioned && std::ranges::any_of(fault.links, separates);
     if (hits && fault.begin.at <= event.last && fault.end.at > event.since) analyzer.cite(explanation, id);
   }
 }
@@ -46,7 +45,7 @@ Explanation explain_schema_event(const Analyzer& analyzer, const SchemaEvent& ev
       analyzer.index.view.scenario().registry.topics.at(analyzer.index.view.names().topic(event.partition.topic));
   std::string change =
       kSchemaChangeWords[static_cast<std::size_t>(changes[static_cast<std::size_t>(event.breaking) - 2])];
-  std::replace(change.begin(), change.end(), ' ', '-');
+  std::ranges::replace(change, ' ', '-');
   cite("reason.schema." + change);
   return explanation;
 }

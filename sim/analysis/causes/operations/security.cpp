@@ -30,7 +30,7 @@ bool is_client_of(const FactIndex& index, const Finding& finding, HostIndex host
 // Whether the failure kept the client from working with a partition of the finding.
 bool blocks_partitions(const FactIndex& index, const Finding& finding, const AccessFailure& failure) {
   if (finding.partitions.empty() || failure.before_producer_id) return true;
-  return std::any_of(finding.partitions.begin(), finding.partitions.end(), [&](TopicPartition tp) {
+  return std::ranges::any_of(finding.partitions, [&](TopicPartition tp) {
     if (failure.denial)
       return failure.denial->resource.type != AclResource::Type::topic ||
              failure.denial->resource.id == tp.topic.value() ||
@@ -155,7 +155,7 @@ bool authentication_prolongs(const Analyzer& analyzer, const Finding& finding, c
   if (failure.first <= finding.to) return true;
   // A write outage also ends when its records expire. If the next connection fails, the writes do not resume.
   return finding.kind == SymptomKind::outage && failure.first <= later(finding.to, kAccessRetryTime) &&
-         std::any_of(analyzer.facts.failures.begin(), analyzer.facts.failures.end(), [&](const FailureFact& expired) {
+         std::ranges::any_of(analyzer.facts.failures, [&](const FailureFact& expired) {
            return expired.host == failure.client && is_timeout_or_full_buffer(expired) &&
                   expired.stamp.at <= finding.to && finding.to <= expired.last;
          });
@@ -176,8 +176,7 @@ bool replication_explains(const Analyzer& analyzer, const Finding& finding, cons
   const PartitionRegistration* partition =
       tp.topic.known() ? index.served_registration(tp, std::max(finding.from, failure.first)) : nullptr;
   return partition != nullptr && partition->leader == index.host_fact(failure.server).broker &&
-         std::find(partition->replicas.begin(), partition->replicas.end(), index.host_fact(failure.client).broker) !=
-             partition->replicas.end();
+         std::ranges::contains(partition->replicas, index.host_fact(failure.client).broker);
 }
 
 void cite_access_failure(const FactIndex& index, Finding& finding, const AccessFailure& failure) {
@@ -350,7 +349,7 @@ Message access_failure_reason(const FactIndex& index, const AccessFailure& failu
 bool has_access_failure(const FactIndex& index, const FailureFact& series) {
   if (index.view.security() == nullptr) return false;
   const auto& failures = index.view.security()->failures;
-  return std::any_of(failures.begin(), failures.end(), [&](const AccessFailure& failure) {
+  return std::ranges::any_of(failures, [&](const AccessFailure& failure) {
     return failure.client == series.host && failure.first <= series.last &&
            series.since <= later(failure.last, kAccessRetryTime);
   });
@@ -380,7 +379,7 @@ void explain_access_failures(Analyzer& analyzer) {
       const bool began_earlier = !own->denial && finding.from != kNever && later(finding.from, 1s) < own->first;
       const bool restores = analyzer.index.host_fact(own->client).kind == HostFact::Kind::restorer;
       const bool needs_acks_clause = finding.kind == SymptomKind::lost && !own->denial;
-      if (!restores && !needs_acks_clause && std::none_of(blamed.begin(), blamed.end(), [&](std::size_t id) {
+      if (!restores && !needs_acks_clause && std::ranges::none_of(blamed, [&](std::size_t id) {
             return began_earlier || analyzer.facts.impairments[id].kind == ImpairmentKind::exited;
           }))
         finding.explanation = {.host = own->client, .partition = finding.explanation.partition};
@@ -391,7 +390,7 @@ void explain_access_failures(Analyzer& analyzer) {
         Analyzer::cite(finding.explanation, {"reason.denied-heartbeat-is-fatal"});
       continue;
     }
-    const auto prolonging = std::find_if(failures.begin(), failures.end(), [&](const AccessFailure& failure) {
+    const auto prolonging = std::ranges::find_if(failures, [&](const AccessFailure& failure) {
       return authentication_prolongs(analyzer, finding, fact, failure);
     });
     if (prolonging != failures.end()) {
@@ -400,9 +399,8 @@ void explain_access_failures(Analyzer& analyzer) {
       if (main_cause != Cause::unknown) finding.explanation.cause = main_cause;
       continue;
     }
-    const auto follower = std::find_if(failures.begin(), failures.end(), [&](const AccessFailure& failure) {
-      return replication_explains(analyzer, finding, failure);
-    });
+    const auto follower = std::ranges::find_if(
+        failures, [&](const AccessFailure& failure) { return replication_explains(analyzer, finding, failure); });
     if (follower != failures.end()) cite_access_failure(analyzer.index, finding, *follower);
   }
 }

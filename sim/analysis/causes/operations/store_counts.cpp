@@ -50,19 +50,18 @@ class CountAnalysis {
  private:
   // A finding without partitions can concern any partition.
   bool concerns_input(const Finding& finding) const {
-    return finding.partitions.empty() || std::find_first_of(finding.partitions.begin(), finding.partitions.end(),
-                                                            inputs_.begin(), inputs_.end()) != finding.partitions.end();
+    return finding.partitions.empty() ||
+           std::ranges::find_first_of(finding.partitions, inputs_) != finding.partitions.end();
   }
 
   // Whether a store with wrong counts was restored from one of the finding's partitions after the finding began.
   bool precedes_restore(const Finding& finding) const {
     const StateStores& stores = *view_.state_stores();
-    return std::any_of(stores.restores.begin(), stores.restores.end(), [&](const StoreRestore& restore) {
+    return std::ranges::any_of(stores.restores, [&](const StoreRestore& restore) {
       const StoreInstance& instance = stores.instances.at(restore.member);
       const TopicPartition input{instance.input, restore.changelog.partition};
       return instance.pipeline == pipeline_.name && restore.completed && restore.end >= finding.from &&
-             std::count(inputs_.begin(), inputs_.end(), input) > 0 &&
-             std::count(finding.partitions.begin(), finding.partitions.end(), restore.changelog) > 0;
+             std::ranges::contains(inputs_, input) && std::ranges::contains(finding.partitions, restore.changelog);
     });
   }
 
@@ -96,7 +95,7 @@ class CountAnalysis {
     std::int64_t records = 0;
     for (const CountSuspect& suspect : suspects) records += suspect.finding->amount;
     const auto differs = [&](const CountSuspect& suspect) { return suspect.cause != suspects.front().cause; };
-    if (records < amount || suspects.empty() || std::any_of(suspects.begin(), suspects.end(), differs)) return {};
+    if (records < amount || suspects.empty() || std::ranges::any_of(suspects, differs)) return {};
     Explanation explanation{.cause = suspects.front().cause, .steps = {{suspects.front().clause}}};
     for (const CountSuspect& suspect : suspects)
       if (records - suspect.finding->amount < amount) explanation.append(suspect.finding->explanation);
@@ -126,9 +125,8 @@ std::optional<std::int64_t> wrong_counts(const View& view, const std::string& pi
 void find_wrong_counts(Analyzer& analyzer) {
   for (const auto& [pipeline, figures] : analyzer.result.effects)
     for (const GroupSpec& group : analyzer.index.view.scenario().consumers) {
-      const auto member =
-          std::find_if(group.members.begin(), group.members.end(),
-                       [&name = pipeline](const MemberSpec& spec) { return spec.pipeline.name == name; });
+      const auto member = std::ranges::find_if(
+          group.members, [&name = pipeline](const MemberSpec& spec) { return spec.pipeline.name == name; });
       if (member == group.members.end() || !member->pipeline.stateful()) continue;
       for (const SymptomKind kind : kWrongCountKinds)
         analyzer.add(CountAnalysis{analyzer, group, *member, kind}.find());

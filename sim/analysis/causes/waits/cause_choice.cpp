@@ -27,7 +27,7 @@ bool includes_fault(const Message& cause, const Message& fault) {
 
 bool has_other_fault(const CauseShares& shares, const CauseShare& share, const std::set<std::size_t>& named) {
   const std::set<std::size_t> faults = shares.faults_of(share);
-  return !std::includes(named.begin(), named.end(), faults.begin(), faults.end());
+  return !std::ranges::includes(named, faults);
 }
 
 // Whether the share also rests on the fault of a machine that its origin does not name.
@@ -36,7 +36,7 @@ bool has_other_machine(const CauseShares& shares, const CauseShare& share, const
   if (named == nullptr) return false;
   for (const std::size_t fault : shares.faults_of(share)) {
     const std::string name = shares.analyzer().index.name(shares.analyzer().facts.impairments[fault].host);
-    if (std::count(named->names.begin(), named->names.end(), name) == 0) return true;
+    if (!std::ranges::contains(named->names, name)) return true;
   }
   return false;
 }
@@ -114,8 +114,7 @@ void cite_faults(const CauseShares& shares, const CauseShare& share, Explanation
 
 void add_lesser_cause(Cause id, Explanation& explanation) {
   std::vector<Cause>& lesser = explanation.lesser_causes;
-  if (id != Cause::unknown && id != explanation.cause && std::count(lesser.begin(), lesser.end(), id) == 0)
-    lesser.push_back(id);
+  if (id != Cause::unknown && id != explanation.cause && !std::ranges::contains(lesser, id)) lesser.push_back(id);
 }
 
 void add_causes(const CauseShares& shares, const std::vector<Chosen>& chosen, Explanation& explanation) {

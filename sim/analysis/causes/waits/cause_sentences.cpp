@@ -52,8 +52,8 @@ FindingStep full_buffer(const CauseShares& shares, const CauseShare& share) {
   for (const WaitRoot* call : shares.analyzer().roots(WaitKind::call, shares.root().host))
     for (const std::size_t sample : share.samples) {
       const std::uint32_t number = shares.samples()[sample].number;
-      const auto entry = std::partition_point(call->backlog.begin(), call->backlog.end(),
-                                              [number](const Backlog& other) { return other.sample < number; });
+      const auto entry =
+          std::ranges::partition_point(call->backlog, [number](const Backlog& other) { return other.sample < number; });
       if (static_cast<BlockingCall>(shares.analyzer().wait(call->wait).limit) == BlockingCall::send &&
           entry != call->backlog.end() && entry->sample == number &&
           shares.analyzer().wait(shares.samples()[sample].root).partition.partition >= 0)

@@ -84,7 +84,7 @@ void CauseShares::read(std::size_t number) {
     present.push_back(&listed_[known.number]);
   }
   const auto is_of_root = [&](const ListedCause* chain) { return chain->step && chain->partition == root.partition; };
-  const bool has_own_partition = std::any_of(present.begin(), present.end(), is_of_root);
+  const bool has_own_partition = std::ranges::any_of(present, is_of_root);
   // A side effect, such as a request to the former leader, does not stand for a partition that is unavailable.
   if (const ListedCause* unavailable = unavailability(root, at, phase);
       unavailable != nullptr && !is_own_fault(present)) {
@@ -93,7 +93,7 @@ void CauseShares::read(std::size_t number) {
       std::erase_if(present,
                     [&](const ListedCause* chain) { return !chain->step.clause.has_template_of(no_controller); });
     const auto states_it = [&](const ListedCause* chain) { return chain->step.clause == unavailable->step.clause; };
-    if (std::none_of(present.begin(), present.end(), states_it)) present.push_back(unavailable);
+    if (std::ranges::none_of(present, states_it)) present.push_back(unavailable);
   }
   for (const ListedCause* chain : present)
     // A request waits for all its partitions, which mostly wait for the same fault.
@@ -228,7 +228,7 @@ void CauseShares::drop_masked_faults() {
         const bool was_slow = fault.kind == ImpairmentKind::slow_link && fault.begin.at < span.begin;
         return span.begin <= at && at < span.end + (was_slow ? fault.value : Duration{});
       };
-      const bool is_void = can_be_masked && std::any_of(blocked.begin(), blocked.end(), has_sample);
+      const bool is_void = can_be_masked && std::ranges::any_of(blocked, has_sample);
       (is_void ? is_masked : is_needed)[seen.first] = true;
       return is_void;
     });
@@ -252,7 +252,7 @@ void CauseShares::merge_repeats() {
     std::set<ImpairmentId> faults;
     for (const CauseShare* share : repeats) {
       longest = std::max(longest, share->time);
-      chains.insert(chains.end(), share->chains.begin(), share->chains.end());
+      chains.append_range(share->chains);
       faults.insert(share->first->fault);
     }
     recount(merged, std::move(chains));
@@ -288,9 +288,9 @@ const ListedCause& CauseShares::deciding_chain(const CauseShare& share) const {
   if (by_id.size() > 1) by_id.erase(Cause::unknown);
   const auto is_shorter = [](const auto& a, const auto& b) { return a.second.time < b.second.time; };
   std::map<std::optional<HostIndex>, CauseShare> by_host;
-  for (const auto& [sample, chain] : std::max_element(by_id.begin(), by_id.end(), is_shorter)->second.chains)
+  for (const auto& [sample, chain] : std::ranges::max_element(by_id, is_shorter)->second.chains)
     count(by_host[chain->facts.host], sample, *chain);
-  const auto& chains = std::max_element(by_host.begin(), by_host.end(), is_shorter)->second.chains;
+  const auto& chains = std::ranges::max_element(by_host, is_shorter)->second.chains;
   return *chains[chains.size() / 2].second;
 }
 

@@ -37,7 +37,7 @@ ChainFacts::ChainFacts(const Analyzer& run, WaitChain waits, Instant time, Insta
 // that, the chain ends in the leader's own fault.
 void ChainFacts::skip_unneeded_controller() {
   const auto failover =
-      std::find_if(chain.begin(), chain.end(), [&](WaitId id) { return analyzer.wait(id).kind == WaitKind::failover; });
+      std::ranges::find_if(chain, [&](WaitId id) { return analyzer.wait(id).kind == WaitKind::failover; });
   if (chain.end() - failover < 2) return;
   const Wait& wait = analyzer.wait(*failover);
   const WaitKind next = analyzer.wait(failover[1]).kind;
@@ -61,9 +61,9 @@ void ChainFacts::skip_unneeded_crash() {
   const auto ends_it = [&](const Entry& entry) {
     const EntryState& done = analyzer.index.view.timeline().entries[static_cast<std::size_t>(&entry - timeline.data())];
     return (entry.is<verbs::Commit>() || entry.is<verbs::Abort>()) && done.applied_at >= fault->begin.at &&
-           (done.hosts.empty() || std::count(done.hosts.begin(), done.hosts.end(), holder.host) > 0);
+           (done.hosts.empty() || std::ranges::contains(done.hosts, holder.host));
   };
-  if (spec.transaction || !spec.pipeline.empty() || std::any_of(timeline.begin(), timeline.end(), ends_it)) return;
+  if (spec.transaction || !spec.pipeline.empty() || std::ranges::any_of(timeline, ends_it)) return;
   chain.pop_back();
   fault = nullptr;
   abandoned = true;
@@ -113,8 +113,8 @@ bool ChainFacts::has_client_fault() const {
 
 bool ChainFacts::cuts_link(HostIndex a, HostIndex b) const {
   return fault != nullptr && fault->kind == ImpairmentKind::partitioned &&
-         (std::binary_search(fault->links.begin(), fault->links.end(), std::pair{a, b}) ||
-          std::binary_search(fault->links.begin(), fault->links.end(), std::pair{b, a}));
+         (std::ranges::binary_search(fault->links, std::pair{a, b}) ||
+          std::ranges::binary_search(fault->links, std::pair{b, a}));
 }
 
 bool ChainFacts::is_cut_from_controller(HostIndex broker) const {
@@ -140,8 +140,7 @@ const Wait* ChainFacts::control_state() const {
 bool ChainFacts::lacks_controller() const {
   if (fault == nullptr) return false;
   const ControlFacts& control = analyzer.index.control();
-  const bool is_voter =
-      !control.zookeeper && std::count(control.servers.begin(), control.servers.end(), fault->host) > 0;
+  const bool is_voter = !control.zookeeper && std::ranges::contains(control.servers, fault->host);
   return is_voter || !fault->links.empty();
 }
 
@@ -162,7 +161,7 @@ SlowWork ChainFacts::slow_record_of(const Wait& wait) const {
 DecisionId ChainFacts::decision(HostIndex host, std::initializer_list<Decision> kinds, Instant from, Instant to) const {
   for (const std::size_t id : analyzer.decisions_about(host)) {
     const DecisionFact& fact = analyzer.facts.decisions[id];
-    const bool wanted = std::find(kinds.begin(), kinds.end(), fact.decided.decision) != kinds.end();
+    const bool wanted = std::ranges::contains(kinds, fact.decided.decision);
     if (wanted && std::max(fact.stamp.at, fact.last) >= from && fact.stamp.at <= to) return id;
   }
   return std::nullopt;

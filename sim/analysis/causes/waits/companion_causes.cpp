@@ -188,7 +188,7 @@ Explanation wall_clock_of(Chain facts) {
   std::vector<std::size_t> clocks;
   for (std::size_t id = 0; id < impairments.size(); ++id)
     if (impairments[id].kind == ImpairmentKind::wrong_clock && impairments[id].begin.at <= facts.at &&
-        std::count(partition->replicas.begin(), partition->replicas.end(), broker_of(id)) > 0)
+        std::ranges::contains(partition->replicas, broker_of(id)))
       clocks.push_back(id);
   if (clocks.empty()) return {};
   const auto own =
@@ -258,13 +258,12 @@ FindingStep missing_failover(Chain chain, const ListedCause& cause) {
   const Wait* request = chain.cut_request();
   // Another leader could serve a client that has lost only its link to this one.
   const bool lacks_client = cause.is_plain_fault && replication == nullptr && request != nullptr &&
-                            request->peer == leader &&
-                            std::none_of(partition->isr.begin(), partition->isr.end(), [&](BrokerId id) {
+                            request->peer == leader && std::ranges::none_of(partition->isr, [&](BrokerId id) {
                               return id != partition->leader && chain.cuts_link(request->host, index.host_of(id));
                             });
   // With one follower, the fault can just as well be that of the follower.
   const bool lacks_followers = replication != nullptr && (partition->isr.size() > 2 || chain.fault->host == leader) &&
-                               std::all_of(partition->isr.begin(), partition->isr.end(), is_cut);
+                               std::ranges::all_of(partition->isr, is_cut);
   if ((!lacks_client && !lacks_followers) || chain.is_cut_from_controller(leader) || chain.at >= chain.fault->end.at)
     return {};
   for (const PartitionFact& fact : index.partition_facts(tp).changes)

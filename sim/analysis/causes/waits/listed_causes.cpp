@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
@@ -56,7 +55,7 @@ Message about(const FactIndex& index, std::string_view id, TopicPartition tp,
 Instant last_consequence(Chain chain) { return later(std::max(chain.until, chain.fault->end.at), 1s); }
 
 bool has_role(const PartitionRegistration& state, BrokerId broker, bool as_leader) {
-  return as_leader ? state.leader == broker : has_element(state.isr, broker);
+  return as_leader ? state.leader == broker : std::ranges::contains(state.isr, broker);
 }
 
 // The change that takes the leadership from a broker, or else its place in the ISR, because of the chain's fault. It
@@ -159,7 +158,7 @@ Message rejection(const FactIndex& index, HostIndex producer, TopicPartition tp,
   for (const ErrorCode error : {ErrorCode::NOT_ENOUGH_REPLICAS, ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND})
     for (const FailureFact& failure : index.facts.failures)
       if (failure.host == producer && failure.broker_error == error && failure.stamp.at <= during.end &&
-          failure.last >= during.begin && std::count(failure.partitions.begin(), failure.partitions.end(), tp) > 0)
+          failure.last >= during.begin && std::ranges::contains(failure.partitions, tp))
         return {
             "cause.rejected",
             {{"error", name(error)}, {"at", failure.stamp.at > later(during.begin, 5s) ? failure.stamp.at : kNever}}};
@@ -173,10 +172,10 @@ ListedCause below_min_isr(const FactIndex& index, const Wait& root, TopicPartiti
   for (const BrokerId id : small.first->change.after.replicas) {
     bool was_in_isr = false;
     for (const PartitionFact* fact = small.first; fact <= small.last; ++fact)
-      was_in_isr = was_in_isr || has_element(fact->change.after.isr, id);
+      was_in_isr = was_in_isr || std::ranges::contains(fact->change.after.isr, id);
     if (!was_in_isr) missing.push_back(index.host_of(id));
   }
-  std::sort(missing.begin(), missing.end());
+  std::ranges::sort(missing);
   const Span span{small.first->stamp.at, small.end};
   const MessageArgument minimum{"minimum", index.describe_min_isr(tp, small.first->min_isr)};
   const Message effect = root.kind == WaitKind::consume ? Message{} : rejection(index, root.host, tp, span);
@@ -401,7 +400,7 @@ bool ends_with_takeover(Chain chain, HostIndex member) {
   if (!expiry) return false;
   const std::vector<RebalanceFact>& rebalances =
       index.facts.groups[static_cast<std::size_t>(index.host_fact(member).spec)].rebalances;
-  return std::any_of(rebalances.begin(), rebalances.end(), [&](const RebalanceFact& rebalance) {
+  return std::ranges::any_of(rebalances, [&](const RebalanceFact& rebalance) {
     return rebalance.trigger == expiry && rebalance.members > 0 && rebalance.end.known() &&
            rebalance.end.at <= later(chain.until, 1s) && chain.until <= later(rebalance.end.at, 1s);
   });
@@ -591,7 +590,7 @@ ListedCause unavailable_partition(const Analyzer& analyzer, const Wait& root, In
   cause.facts.partition = tp;
   if (const PartitionRegistration* partition = cause.step ? index.registration(tp, at) : nullptr)
     for (const BrokerId id : partition->replicas)
-      if (!partition->leader.known() || !has_element(partition->isr, id))
+      if (!partition->leader.known() || !std::ranges::contains(partition->isr, id))
         analyzer.cite(cause.facts, index.outage_of(index.host_of(id), at, at));
   return cause;
 }

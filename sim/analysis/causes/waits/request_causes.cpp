@@ -20,10 +20,10 @@ bool is_rejected_repeatedly(Chain chain, const Wait& rejected) {
     return failure.host == rejected.host && failure.broker_error == rejected.error && failure.stamp.at <= chain.at &&
            chain.at < failure.last;
   };
-  if (std::none_of(chain.analyzer.facts.failures.begin(), chain.analyzer.facts.failures.end(), continues)) return false;
+  if (std::ranges::none_of(chain.analyzer.facts.failures, continues)) return false;
   for (const auto& [payload, trail] : chain.analyzer.index.producer_facts(rejected.host).trails)
-    if (std::count_if(trail.attempts.begin(), trail.attempts.end(), has_error) >= 3 &&
-        trail.attempts.front().sent.at <= chain.at && chain.at <= trail.done.at)
+    if (std::ranges::count_if(trail.attempts, has_error) >= 3 && trail.attempts.front().sent.at <= chain.at &&
+        chain.at <= trail.done.at)
       return true;
   return false;
 }
@@ -68,7 +68,7 @@ std::int64_t offered_bytes(const FactIndex& index, const ProducerSpec* only, con
     if (entry.is<verbs::Rate>()) return 0;
   std::int64_t bytes = 0;
   for (const ProducerSpec& spec : index.view.scenario().producers) {
-    if (only != nullptr ? &spec != only : std::count(spec.topics.begin(), spec.topics.end(), topic) == 0) continue;
+    if (only != nullptr ? &spec != only : !std::ranges::contains(spec.topics, topic)) continue;
     const bool is_constant = spec.rate.kind == RateSpec::Kind::even || spec.rate.kind == RateSpec::Kind::poisson;
     if (!is_constant || (only == nullptr && (spec.topics.size() > 1 || spec.stop || spec.count || spec.has_start)))
       return 0;

@@ -164,7 +164,7 @@ std::vector<FindingStep> refined_causes(const Analyzer& analyzer, const Explanat
       cause.cause = id;
     }
   const auto has_id = [&](const FindingStep& cause) { return cause.cause == explanation.cause; };
-  if (explanation.cause == Cause::unknown || std::any_of(causes.begin(), causes.end(), has_id)) return causes;
+  if (explanation.cause == Cause::unknown || std::ranges::any_of(causes, has_id)) return causes;
   const auto fact = std::find_if(explanation.steps.rbegin(), explanation.steps.rend(),
                                  [](const FindingStep& step) { return !step.is_fault(); });
   if (!rates && fact != explanation.steps.rend() && !has_property(explanation.cause, CauseProperty::consumer_busy))

@@ -86,7 +86,7 @@ class SlowMembers {
       if (!loads_[host].empty()) read_speeds(static_cast<HostIndex>(host));
     for (const Finding& finding : analyzer_.findings)
       if (finding.type() == FindingType::write_outage) outages_.push_back({finding.from, later(finding.to, 1s)});
-    std::sort(outages_.begin(), outages_.end(), [](const Span& a, const Span& b) { return a.begin < b.begin; });
+    std::ranges::sort(outages_, [](const Span& a, const Span& b) { return a.begin < b.begin; });
     for (std::size_t i = 1; i < outages_.size(); ++i) outages_[i].end = std::max(outages_[i].end, outages_[i - 1].end);
   }
 
@@ -102,8 +102,7 @@ class SlowMembers {
 
   // Producers hold records back in a write outage, so a rate that begins or ends in one is not that of the traffic.
   bool is_in_outage(Instant at) const {
-    const auto next =
-        std::partition_point(outages_.begin(), outages_.end(), [&](const Span& span) { return span.begin <= at; });
+    const auto next = std::ranges::partition_point(outages_, [&](const Span& span) { return span.begin <= at; });
     return next != outages_.begin() && at <= std::prev(next)->end;
   }
 

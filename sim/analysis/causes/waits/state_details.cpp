@@ -93,8 +93,7 @@ class StateDetails {
       const auto on_link = [&](BrokerId broker) {
         return index_.host_of(broker) == wait_.host || index_.host_of(broker) == wait_.peer;
       };
-      if (on_link(registration->leader) ||
-          std::any_of(registration->adding.begin(), registration->adding.end(), on_link))
+      if (on_link(registration->leader) || std::ranges::any_of(registration->adding, on_link))
         return Analyzer::cite(found_, {"reason.reassignment", {{"partition", index_.name(tp)}}});
     }
   }
@@ -151,8 +150,8 @@ class StateDetails {
         index_.view.history().group(index_.group_spec(index_.host_fact(wait_.host).spec).name);
     const auto member = members->members.find(wait_.host);
     return member != members->members.end() &&
-           std::any_of(member->second.joins.begin(), member->second.joins.end(),
-                       [&](const JoinStepChange& join) { return join.at > removed && join.at <= at_; });
+           std::ranges::any_of(member->second.joins,
+                               [&](const JoinStepChange& join) { return join.at > removed && join.at <= at_; });
   }
 
   const ChainFacts& facts_;
@@ -183,7 +182,7 @@ Explanation unavailable_replicas(const Analyzer& analyzer, TopicPartition tp, In
     return outage && (!has_leader || ends_process(analyzer.facts.impairments[*outage].kind));
   };
   if (partition != nullptr && partition->replicas.size() == 1) return {.cause = Cause::only_one_copy};
-  if (partition == nullptr || !std::all_of(partition->replicas.begin(), partition->replicas.end(), is_down))
+  if (partition == nullptr || !std::ranges::all_of(partition->replicas, is_down))
     return {.cause = has_leader ? Cause::unknown : Cause::last_in_sync_replica_away};
   const auto began = [&](BrokerId id) { return analyzer.facts.impairments[*outage_of(id)].begin.at; };
   // A replica that stopped after the last eligible one was already out of sync, so it could not have led anyway.

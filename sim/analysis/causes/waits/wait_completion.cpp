@@ -61,8 +61,7 @@ bool reads_from(const Analyzer& analyzer, const std::string& group, const std::s
   const GroupSpec* reader = analyzer.index.view.group_spec(group);
   for (const ProducerSpec& writer : analyzer.index.view.scenario().producers)
     if (reader != nullptr && writer.name == producer)
-      return std::find_first_of(writer.topics.begin(), writer.topics.end(), reader->topics.begin(),
-                                reader->topics.end()) != writer.topics.end();
+      return std::ranges::find_first_of(writer.topics, reader->topics) != writer.topics.end();
   return false;
 }
 

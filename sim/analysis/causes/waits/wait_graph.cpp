@@ -16,8 +16,8 @@ struct EdgeAtSample {
 
   bool operator()(TimedGraph::edge_descriptor edge) const {
     const std::vector<SampleRange>& ranges = (*graph)[edge]->samples;
-    const auto range = std::partition_point(ranges.begin(), ranges.end(),
-                                            [&](const SampleRange& earlier) { return earlier.end <= sample; });
+    const auto range =
+        std::ranges::partition_point(ranges, [&](const SampleRange& earlier) { return earlier.end <= sample; });
     return range != ranges.end() && range->first <= sample;
   }
 };

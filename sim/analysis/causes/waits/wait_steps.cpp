@@ -22,8 +22,8 @@ std::vector<WaitSlice> slices_of(const Analyzer& analyzer, const std::vector<Wai
   std::vector<std::pair<WaitSlice, Duration>> found;
   for (const WaitWindow& window : windows) {
     const std::vector<Backlog>& backlog = window.root->backlog;
-    auto entry = std::partition_point(backlog.begin(), backlog.end(),
-                                      [&](const Backlog& item) { return samples[item.sample].at <= window.from; });
+    auto entry = std::ranges::partition_point(
+        backlog, [&](const Backlog& item) { return samples[item.sample].at <= window.from; });
     for (; entry != backlog.end() && samples[entry->sample].at <= window.to; ++entry) {
       const std::uint32_t sample = entry->sample;
       if (sent_by && (!entry->has_record || samples[sample].at - entry->age > *sent_by)) continue;
@@ -135,14 +135,13 @@ TypicalWait vote_on_cause(const Analyzer& analyzer, const std::vector<WeightedWa
     while (vote < votes && (2 * vote + 1) * total <= 2 * votes * passed) ++vote;
     if (vote == before) continue;
     TypicalWait next{&wait, explain_record(analyzer, wait, extent)};
-    auto known = std::find_if(candidates.begin(), candidates.end(),
-                              [&](const TypicalWait& other) { return other.has_cause_of(next); });
+    auto known = std::ranges::find_if(candidates, [&](const TypicalWait& other) { return other.has_cause_of(next); });
     if (known == candidates.end()) known = candidates.insert(known, next);
     next.votes = known->votes += vote - before;
     if (wait.weight > known->wait->weight) *known = std::move(next);
   }
-  return std::move(*std::max_element(candidates.begin(), candidates.end(),
-                                     [](const TypicalWait& a, const TypicalWait& b) { return a.votes < b.votes; }));
+  return std::move(*std::ranges::max_element(
+      candidates, [](const TypicalWait& a, const TypicalWait& b) { return a.votes < b.votes; }));
 }
 
 }  // namespace
@@ -154,7 +153,7 @@ Duration waiting_time(const Analyzer& analyzer, const std::vector<WaitWindow>& w
       if (const Instant at = analyzer.facts.waits.samples[entry.sample].at;
           entry.age >= shortest && at > window.from && at - entry.age < window.to)
         periods.emplace_back(std::max(window.from, at - entry.age), std::min(window.to, at));
-  std::sort(periods.begin(), periods.end());
+  std::ranges::sort(periods);
   Duration total{};
   Instant counted = kStart;
   for (const auto& [from, to] : periods) {

@@ -45,7 +45,7 @@ std::string varied_set(const std::string& option, const std::vector<std::string>
   const SweepAxis axis = read_axis(key, option_values(option.substr(equals + 1)), {}, problems);
   if (problems.has_errors()) throw CLI::ValidationError{start, problems.sorted().front().message};
   std::string set = start + "=";
-  if (std::any_of(sets.begin(), sets.end(), [&](const std::string& other) { return other.starts_with(set); }))
+  if (std::ranges::any_of(sets, [&](const std::string& other) { return other.starts_with(set); }))
     throw CLI::ValidationError{start, "another --vary has the same path; remove one"};
   for (const SweepValue& value : axis.values) set += value.text + ",";
   set.pop_back();

@@ -4,6 +4,8 @@
 #include <charconv>
 #include <expected>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/arguments/argument_errors.hpp"
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/start_date.hpp"
@@ -35,7 +37,7 @@ std::string check_number(const std::string& text) {
 std::string check_seeds(const std::string& text, std::uint64_t most) {
   const auto range = seed_range(text);
   if (!range) return "'" + text + "' is neither a count such as 50 nor a range such as 1..50";
-  return range->second - range->first < most ? "" : "'" + text + "' is more than " + std::to_string(most) + " seeds";
+  return range->second - range->first < most ? "" : fmt::format("'{}' is more than {} seeds", text, most);
 }
 
 constexpr const char* kOneScenario = "A scenario file, the name of a lesson, or a result directory.";

@@ -8,6 +8,8 @@
 #include <ostream>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/import/import_trial.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -55,7 +57,7 @@ std::string places_of(const std::string& written, const Omission& entry) {
   for (const std::string& place : entry.places)
     if (written != place && written != "service " + place) places.push_back(place);
   if (places.size() <= kMostPlaces) return joined(places, ", ");
-  return places.front() + " and " + std::to_string(places.size() - 1) + " others";
+  return fmt::format("{} and {} others", places.front(), places.size() - 1);
 }
 
 // Lists the omitted settings. A setting that may affect the result gets its own line, and the others are grouped.
@@ -63,11 +65,11 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
   std::set<std::string> places;
   std::map<std::string, int> ranks;  // by name
   for (const auto& [key, entry] : found.omissions) {
-    places.insert(entry.places.begin(), entry.places.end());
+    places.insert_range(entry.places);
     ranks[key.first] = std::max(ranks[key.first], rank_of(entry.kind));
   }
   std::string matters;
-  std::map<OmissionKind, std::string> others;
+  std::map<OmissionKind, std::vector<std::string>> others;
   for (const auto& [key, entry] : found.omissions) {
     const auto& [written, reason] = key;
     if (rank_of(entry.kind) < ranks[written]) continue;
@@ -80,31 +82,30 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
     const bool needs_place = entry.kind == OmissionKind::unused || entry.kind == OmissionKind::controller;
     std::string details = needs_place ? where : "";
     if (!reason.empty()) details += (details.empty() ? "" : ": ") + reason;
-    std::string& names = others[entry.kind];
-    names += (names.empty() ? "" : ", ") + printable_line(written + in_parentheses(details));
+    others[entry.kind].push_back(printable_line(written + in_parentheses(details)));
   }
   if (!matters.empty()) terminal.err << "omitted settings that may affect the result:\n" << matters;
   if (const auto clients = others.extract(OmissionKind::possible_client)) {
     terminal.err << "not imported; no image, command or variable mentions Kafka, but these may still be clients:\n";
-    show_names(clients.mapped(), terminal);
+    show_names(joined(clients.mapped(), ", "), terminal);
   }
   const auto converted = others.extract(OmissionKind::converted);
   if (!others.empty()) terminal.err << "omitted settings that have no effect in the simulator:\n";
-  for (const auto& [kind, names] : others) show_names(title_of(kind) + names, terminal);
+  for (const auto& [kind, names] : others) show_names(title_of(kind) + joined(names, ", "), terminal);
   if (converted.empty()) return;
   terminal.err << "settings that became other keys of the scenario:\n";
-  show_names(converted.mapped(), terminal);
+  show_names(joined(converted.mapped(), ", "), terminal);
 }
 
 // Returns a text such as "lines 3-5, 9".
 std::string line_ranges(const std::set<int>& lines) {
-  std::string text = lines.size() == 1 ? "line " : "lines ";
+  std::vector<std::string> ranges;
   for (const int line : lines)
     if (!lines.contains(line - 1))
-      text += (line == *lines.begin() ? "" : ", ") + std::to_string(line);
+      ranges.push_back(std::to_string(line));
     else if (!lines.contains(line + 1))
-      text += "-" + std::to_string(line);
-  return text;
+      ranges.back() += "-" + std::to_string(line);
+  return (lines.size() == 1 ? "line " : "lines ") + joined(ranges, ", ");
 }
 
 // Prints one warning for each file and reason.

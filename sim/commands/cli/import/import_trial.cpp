@@ -1,9 +1,11 @@
 #include "sim/commands/cli/import/import_trial.hpp"
 
+#include <algorithm>
 #include <map>
 #include <memory>
 
-#include "core/base/has_element.hpp"
+#include <fmt/format.h>
+
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/run/simulation/warm_start.hpp"
@@ -17,7 +19,7 @@ namespace {
 constexpr const char* kTrialDuration = "duration=5s";
 
 void add_trial_problem(const std::string& text, ImportTrial& trial) {
-  if (!has_element(trial.problems, text)) trial.problems.push_back(text);
+  if (!std::ranges::contains(trial.problems, text)) trial.problems.push_back(text);
 }
 
 // A run does not show the topics that no client of the scenario writes to.
@@ -25,10 +27,11 @@ void check_min_isr(const Scenario& scenario, ImportTrial& trial) {
   if (scenario.rules.min_isr_capped_by_replicas) return;
   const auto check = [&](const std::string& topic, int replicas, const char* setting, int min_isr) {
     if (replicas < min_isr)
-      add_trial_problem("Topic " + topic + " has " + with_count(replicas, "replica") + ", but " + setting + " is " +
-                            std::to_string(min_isr) +
-                            ". Each write to that topic with acks=all fails (NOT_ENOUGH_REPLICAS).",
-                        trial);
+      add_trial_problem(
+          fmt::format(
+              "Topic {} has {}, but {} is {}. Each write to that topic with acks=all fails (NOT_ENOUGH_REPLICAS).",
+              topic, with_count(replicas, "replica"), setting, min_isr),
+          trial);
   };
   for (const TopicSpec& topic : scenario.topics)
     check(topic.name, topic.replication_factor, "min.insync.replicas", topic.config.min_insync_replicas);
@@ -79,7 +82,7 @@ ImportTrial try_import(const std::string& text, std::vector<std::string> sets) {
     options.sets.back() = "start=cold";
     trial = try_import(text, options.sets);
     trial.starts_warm = false;
-    const std::string idle = joined({trial.idle_clients.begin(), trial.idle_clients.end()}, ", ");
+    const std::string idle = joined(trial.idle_clients, ", ");
     add_trial_problem("A client does not become ready." +
                           (idle.empty() ? "" : " These clients write or read no record: " + idle + "."),
                       trial);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/learn/course.hpp"
 #include "sim/commands/cli/lessons.hpp"
@@ -49,7 +51,7 @@ std::string interview_text(const std::string& file) {
 std::string markdown_text(std::string_view text) {
   std::string escaped;
   for (const char c : text) {
-    if (std::string_view{"\\`*_[]"}.find(c) != std::string_view::npos) escaped += '\\';
+    if (std::string_view{"\\`*_[]"}.contains(c)) escaped += '\\';
     escaped += c == '<' ? "&lt;" : std::string{c};
   }
   return escaped;
@@ -100,7 +102,7 @@ std::vector<FoundAnswer> find_answers(std::string_view query) {
   std::vector<FoundAnswer> found;
   const auto add_definition = [&](const Definition& definition, bool fits) {
     const auto same = [&](const FoundAnswer& other) { return other.answer.question == definition.heading; };
-    if (std::none_of(found.begin(), found.end(), same)) found.push_back({{definition.heading}, definition, fits});
+    if (std::ranges::none_of(found, same)) found.push_back({{definition.heading}, definition, fits});
   };
   const std::string term = asked_term(query);
   const std::vector<Definition> named = find_definitions(definitions, term.empty() ? query : term, false);
@@ -135,7 +137,7 @@ std::string revision_sheet() {
   for (const ModelAnswer& answer : shipped_answers()) {
     const Course::Step& step = course.step(answer.step);
     if (std::exchange(chapter, step.chapter) != step.chapter)
-      sheet += "\n## " + std::to_string(chapter + 1) + ". " + course.chapters[chapter].title + "\n";
+      sheet += fmt::format("\n## {}. {}\n", chapter + 1, course.chapters[chapter].title);
     sheet += "\n### " + markdown_text(answer.question) + "\n\n" + markdown_text(answer.text) + "\n";
     if (answer.is_taught || !answer.lessons.empty()) sheet += "\n";
     if (answer.is_taught) sheet += "- `kafkasim learn " + step.number + "`\n";

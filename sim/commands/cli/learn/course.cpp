@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/input_files.hpp"
@@ -22,7 +24,7 @@ std::vector<std::string> items_after(const std::string& line, char mark, std::st
 std::string Course::Step::file() const { return (shipped("scenarios") / "course" / (name + ".yaml")).string(); }
 
 const Course::Step& Course::step(const std::string& name) const {
-  const auto found = std::find_if(steps.begin(), steps.end(), [&](const Step& other) { return other.name == name; });
+  const auto found = std::ranges::find_if(steps, [&](const Step& other) { return other.name == name; });
   if (found == steps.end()) throw OutputError{"the course has no step '" + name + "'; install kafkasim again"};
   return *found;
 }
@@ -38,8 +40,8 @@ Course shipped_course() {
       in_chapter = 0;
     } else if (!course.chapters.empty()) {
       course.steps.push_back({line.substr(0, line.find(':')),
-                              std::to_string(course.chapters.size()) + "." + std::to_string(++in_chapter),
-                              course.chapters.size() - 1, items_after(line, ':', ",")});
+                              fmt::format("{}.{}", course.chapters.size(), ++in_chapter), course.chapters.size() - 1,
+                              items_after(line, ':', ",")});
     }
   }
   return course;

@@ -4,6 +4,8 @@
 #include <set>
 #include <sstream>
 
+#include <fmt/format.h>
+
 #include "core/base/error_code.hpp"
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/search/words.hpp"
@@ -62,9 +64,9 @@ void add_errors(std::vector<Definition>& definitions) {
       error.names.insert(error.names.end(), {std::string{exception_name(*code)}, std::string{librdkafka_name(*code)}});
       // Negative codes are made by a client, and have no number on the wire.
       if (static_cast<int>(*code) >= -1)
-        error.paragraphs.push_back("Error code " + std::to_string(static_cast<int>(*code)) +
-                                   ". Java: " + std::string{exception_name(*code)} +
-                                   (retriable(*code) ? ", which is retriable." : "."));
+        error.paragraphs.push_back(fmt::format("Error code {}. Java: {}{}", static_cast<int>(*code),
+                                               exception_name(*code),
+                                               retriable(*code) ? ", which is retriable." : "."));
     }
     definitions.push_back(std::move(error));
   }
@@ -125,7 +127,7 @@ std::vector<std::string> synonyms_of(const std::string& stems) {
   for (const std::string& line : list_items(read_file(shipped("scenarios") / "synonyms.txt"), "\n")) {
     std::vector<std::string> phrases;
     for (const std::string_view phrase : split_at(line, ",")) phrases.push_back(joined_words(phrase, true));
-    if (!line.starts_with('#') && std::count(phrases.begin(), phrases.end(), stems) > 0) return phrases;
+    if (!line.starts_with('#') && std::ranges::contains(phrases, stems)) return phrases;
   }
   return {};
 }
@@ -133,8 +135,8 @@ std::vector<std::string> synonyms_of(const std::string& stems) {
 }  // namespace
 
 bool Definition::is_named(std::string_view word) const {
-  return std::any_of(names.begin(), names.end(),
-                     [&](const std::string& name) { return joined_words(name, false) == joined_words(word, false); });
+  return std::ranges::any_of(
+      names, [&](const std::string& name) { return joined_words(name, false) == joined_words(word, false); });
 }
 
 std::vector<Definition> glossary_definitions() { return items_of_page("glossary.md", "term"); }
@@ -169,8 +171,7 @@ std::vector<Definition> find_definitions(const std::vector<Definition>& definiti
   std::vector<Definition> found;
   const auto collect = [&](const auto& matches) {
     for (const Definition& definition : definitions)
-      if (std::any_of(definition.names.begin(), definition.names.end(),
-                      [&](const std::string& name) { return matches(definition, name); }))
+      if (std::ranges::any_of(definition.names, [&](const std::string& name) { return matches(definition, name); }))
         found.push_back(definition);
     return !found.empty();
   };
@@ -184,8 +185,7 @@ std::vector<Definition> find_definitions(const std::vector<Definition>& definiti
     // "lag" is a metric and a term of kafkasim, but a student means the consumer lag.
     found.clear();
     collect([&](const Definition& definition, const std::string& name) {
-      return is_term(definition) && name.find(' ') != std::string::npos &&
-             joined_words(name.substr(name.rfind(' ')), true) == stems;
+      return is_term(definition) && name.contains(' ') && joined_words(name.substr(name.rfind(' ')), true) == stems;
     });
     if (found.size() > 1) std::erase_if(found, [](const Definition& term) { return !term.is_of_kafka(); });
     if (found.size() > 1) found.clear();
@@ -219,7 +219,7 @@ std::string asked_term(std::string_view query) {
   static const std::set<std::string> kFillers{"is", "are",  "s",     "a",  "an", "the",    "does",
                                               "do", "mean", "means", "of", "in", "apache", "kafka"};
   std::vector<std::string> words = split_words(query);
-  const bool names_kafka = std::count(words.begin(), words.end(), "kafka") > 0;
+  const bool names_kafka = std::ranges::contains(words, "kafka");
   if (std::erase_if(words, [](const std::string& word) { return kAsking.contains(word); }) == 0) return "";
   while (!words.empty() && kFillers.contains(words.back())) words.pop_back();
   std::string term;

@@ -125,7 +125,7 @@ int exercise_command(const ExerciseOptions& options, const Terminal& terminal) {
   std::optional<ListedExercise> listed;
   std::error_code error;
   if (!changes.empty() &&
-      (changes.front().find('=') == std::string::npos || std::filesystem::is_regular_file(changes.front(), error))) {
+      (!changes.front().contains('=') || std::filesystem::is_regular_file(changes.front(), error))) {
     listed = find_exercise(changes.front());
     changes.erase(changes.begin());
   } else if (!options.list) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/learn/course.hpp"
 #include "sim/commands/exercise/attempt.hpp"
 #include "sim/commands/exercise/setting_notes.hpp"
@@ -56,7 +58,7 @@ std::string ExerciseText::budget_label() const {
   std::vector<std::string> prices;
   for (const ExerciseSetting& setting : exercise_.settings)
     if (setting.price > 0) prices.push_back(std::to_string(setting.price) + " for each of the " + setting.name);
-  return "The cost is at most " + std::to_string(exercise_.budget.value_or(0)) + ", at " + joined(prices);
+  return fmt::format("The cost is at most {}, at {}", exercise_.budget.value_or(0), joined(prices));
 }
 
 void ExerciseText::add_settings(const Attempt& attempt, std::vector<std::string>& blocks) const {
@@ -69,7 +71,7 @@ void ExerciseText::add_settings(const Attempt& attempt, std::vector<std::string>
       text += text_.paragraph("Settings of " + own, 0, Colour::bold);
     const std::string start = attempt[i] == setting.start ? "" : "; at the start " + setting.start;
     const std::string step = setting.step.empty() ? "" : " Course: " + course.step(setting.step).number + ".";
-    text += text_.paragraph(setting.name + "=" + attempt[i] + " (" + offered_values(setting) + start + ")", 2,
+    text += text_.paragraph(fmt::format("{}={} ({}{})", setting.name, attempt[i], offered_values(setting), start), 2,
                             Colour::cyan);
     if (!setting.definition.empty()) text += text_.paragraph(setting.definition + step, 4);
   }
@@ -108,10 +110,9 @@ std::string ExerciseText::failures(const Attempt& attempt, const ExerciseVerdict
     for (std::size_t goal = 0; goal < verdict.goals.size(); ++goal) {
       const GoalCell& cell = verdict.goals[goal].cells[fault];
       if (cell.seed != seed) continue;
-      text +=
-          text_.paragraph(exercise_.faults[fault].name + " fails goal " + std::to_string(goal + 1) + " with " +
-                              std::to_string(cell.failed_seeds) + " of " + std::to_string(kExerciseSeeds) + " seeds.",
-                          0, Colour::red);
+      text += text_.paragraph(fmt::format("{} fails goal {} with {} of {} seeds.", exercise_.faults[fault].name,
+                                          goal + 1, cell.failed_seeds, kExerciseSeeds),
+                              0, Colour::red);
       text += text_.paragraph("Goal: " + verdict.goals[goal].label + ".", 2);
       const bool is_new = !cell.cause.empty() && cell.cause != std::exchange(cause, cell.cause);
       text += text_.paragraph(cell.measured, 2) + (is_new ? text_.paragraph("Cause: " + cause, 2) : "");
@@ -147,7 +148,7 @@ std::string ExerciseText::grid(const ExerciseVerdict& verdict) const {
   text += "\n";
   for (const GoalRow& goal : verdict.goals) text += labelled(goal.holds(), goal.label);
   if (exercise_.budget)
-    text += labelled(verdict.is_within_budget, budget_label() + ". Yours is " + std::to_string(verdict.cost) + ".");
+    text += labelled(verdict.is_within_budget, fmt::format("{}. Yours is {}.", budget_label(), verdict.cost));
   return text;
 }
 

@@ -12,6 +12,7 @@
 #include "sim/commands/search/words.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/drill_text.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/literals/hints.hpp"
@@ -44,11 +45,11 @@ std::vector<Lesson> lessons_on_definition(const Definition& definition, const st
   std::vector<Lesson> candidates;
   for (const Lesson& lesson : lessons)
     if (definition.kind == "term" && lesson.level == Level::basic &&
-        stems(lesson.question()).find(stems(definition.names.front())) != std::string::npos)
+        stems(lesson.question()).contains(stems(definition.names.front())))
       candidates.push_back(lesson);
   candidates.insert(candidates.end(), hits.begin(), hits.begin() + std::min(kBestHits, std::ssize(hits)));
-  const auto first = std::min_element(candidates.begin(), candidates.end(),
-                                      [](const Lesson& a, const Lesson& b) { return a.level < b.level; });
+  const auto first =
+      std::ranges::min_element(candidates, [](const Lesson& a, const Lesson& b) { return a.level < b.level; });
   if (first == candidates.end()) return hits;
   std::erase_if(hits, [&](const Lesson& hit) { return hit.path() == first->path(); });
   hits.insert(hits.begin(), *first);
@@ -81,7 +82,7 @@ std::string closest_text(const std::vector<FoundAnswer>& closest, bool lists_all
 
 bool fits_screen(const std::string& text) {
   constexpr std::ptrdiff_t kScreenRows = 24;
-  return std::count(text.begin(), text.end(), '\n') < kScreenRows;
+  return std::ranges::count(text, '\n') < kScreenRows;
 }
 
 std::vector<Lesson> lessons_on(const FoundAnswer& found, const std::vector<Lesson>& catalogue,
@@ -90,44 +91,43 @@ std::vector<Lesson> lessons_on(const FoundAnswer& found, const std::vector<Lesso
   std::vector<Lesson> lessons;
   for (const std::string& name : found.answer.lessons) {
     const auto is_named = [&](const Lesson& lesson) { return lesson.file.name == name; };
-    if (std::any_of(lessons.begin(), lessons.end(), is_named)) continue;
-    std::copy_if(catalogue.begin(), catalogue.end(), std::back_inserter(lessons), is_named);
+    if (std::ranges::any_of(lessons, is_named)) continue;
+    std::ranges::copy_if(catalogue, std::back_inserter(lessons), is_named);
     std::erase_if(hits, is_named);
   }
-  lessons.insert(lessons.end(), hits.begin(), hits.end());
+  lessons.append_range(hits);
   return lessons;
 }
 
 int explain_command(const std::vector<std::string>& words, const Terminal& terminal) {
   constexpr std::size_t kMaxDefinitions = 4, kMaxOthers = 12, kMaxLessons = 3;
-  std::string word;
-  for (const std::string& part : words) word += (word.empty() ? "" : " ") + part;
+  std::string word = joined(words, " ");
   const std::string query = word;
   if (const std::string term = asked_term(word); !term.empty()) word = term;
   // "acks=all" asks for the setting, but a sentence that starts with it does not.
   if (word.find(' ', word.find_first_not_of("= ", word.find('='))) == std::string::npos)
     word = word.substr(0, word.find('='));
-  if (word.starts_with("org.apache.kafka.") && word.find(' ') == std::string::npos) word.erase(0, word.rfind('.') + 1);
+  if (word.starts_with("org.apache.kafka.") && !word.contains(' ')) word.erase(0, word.rfind('.') + 1);
   // The summary can add clients to a label.
   const FigureRow* figure = find_figure(word);
-  if (figure != nullptr && (word.find(' ') != std::string::npos || find_names(word).empty() ||
-                            find_names(word).front()->figure != Figure::none))
+  if (figure != nullptr &&
+      (word.contains(' ') || find_names(word).empty() || find_names(word).front()->figure != Figure::none))
     word = figure->label;
   const std::vector<Definition> definitions = all_definitions();
   std::vector<Definition> found = find_definitions(definitions, word, false);
   // A word that only kafkasim defines, such as a scenario key, may also have a meaning in Kafka.
-  const bool is_identifier = word.find_first_of("._") != std::string::npos && word.find(' ') == std::string::npos;
+  const bool is_identifier = word.find_first_of("._") != std::string::npos && !word.contains(' ');
   std::optional<FoundAnswer> answer;
   if (found.empty() && is_identifier) found = find_definitions(definitions, word, true);
   std::vector<FoundAnswer> hits;
-  const bool is_label = figure != nullptr && word == figure->label && word.find(' ') != std::string::npos;
+  const bool is_label = figure != nullptr && word == figure->label && word.contains(' ');
   if (found.empty() || (!found.front().is_of_kafka() && !is_identifier && !is_label) || query.ends_with('?'))
     hits = find_answers(query);
   if (!hits.empty() && hits.front().fits && (found.empty() || !hits.front().definition)) answer = hits.front();
   if (answer && query.ends_with('?')) found.clear();
-  if (found.empty() && !answer && (hits.empty() || word.find(' ') == std::string::npos))
+  if (found.empty() && !answer && (hits.empty() || !word.contains(' ')))
     found = find_definitions(definitions, word, true);
-  if (found.empty() && !answer && !hits.empty() && (!hits.front().is_remote || query.find(' ') != std::string::npos)) {
+  if (found.empty() && !answer && !hits.empty() && (!hits.front().is_remote || query.contains(' '))) {
     terminal.out << closest_text(hits, false, terminal);
     return hits.front().is_remote ? exit_code::usage : exit_code::holds;
   }
@@ -139,12 +139,12 @@ int explain_command(const std::vector<std::string>& words, const Terminal& termi
   std::vector<const Definition*> shown;
   std::vector<std::string> others;
   for (const Definition& definition : found) {
-    const bool repeats = found.size() > kMaxDefinitions &&
-                         std::any_of(shown.begin(), shown.end(),
-                                     [&](const Definition* other) { return other->kind == definition.kind; });
+    const bool repeats = found.size() > kMaxDefinitions && std::ranges::any_of(shown, [&](const Definition* other) {
+                           return other->kind == definition.kind;
+                         });
     if (!repeats && shown.size() < kMaxDefinitions)
       shown.push_back(&definition);
-    else if (others.size() < kMaxOthers && std::count(others.begin(), others.end(), definition.heading) == 0)
+    else if (others.size() < kMaxOthers && !std::ranges::contains(others, definition.heading))
       others.push_back(definition.heading);
   }
   const DrillText text{terminal.out_colours, static_cast<std::size_t>(terminal.columns)};

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "core/base/invariant.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
@@ -23,6 +25,7 @@
 #include "sim/commands/search/words.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/drill_text.hpp"
 #include "sim/present/terminal/record_boxes.hpp"
 #include "sim/scenario/literals/hints.hpp"
@@ -82,7 +85,7 @@ class Learner {
       throw OutputError{"there is no step for " + in_quotes(words) +
                         "; write a number such as 3.2, or see kafkasim learn --list"};
     const FoundAnswer& best = found.front();
-    if (best.answer.is_taught && (fits || words.find(' ') == std::string::npos)) return named_step(best.answer.step);
+    if (best.answer.is_taught && (fits || !words.contains(' '))) return named_step(best.answer.step);
     terminal_.out << (best.fits ? answer_text(best, terminal_) : closest_text(found, false, terminal_));
     return std::nullopt;
   }
@@ -119,7 +122,7 @@ class Learner {
     for (std::size_t i = 0; i < course_.steps.size(); ++i)
       if (const Course::Step& step = course_.steps[i]; step.name == word || step.number == word ||
                                                        step.number == word + ".1" ||
-                                                       std::count(step.terms.begin(), step.terms.end(), word) > 0)
+                                                       std::ranges::contains(step.terms, word))
         return i;
     return std::nullopt;
   }
@@ -161,14 +164,14 @@ class Learner {
   // The last picture before the time, and at the end of the run also its values. An empty line follows each.
   std::string picture_text(std::size_t index, const StepRun& run, Instant before) const {
     std::set<std::string> terms;
-    for (std::size_t i = 0; i <= index; ++i) terms.insert(course_.steps[i].terms.begin(), course_.steps[i].terms.end());
+    for (std::size_t i = 0; i <= index; ++i) terms.insert_range(course_.steps[i].terms);
     const auto picture = std::find_if(run.pictures.rbegin(), run.pictures.rend(),
                                       [&](const RecordPicture& taken) { return taken.at < before; });
     std::string text = picture == run.pictures.rend() ? "" : record_boxes(*picture, columns_, &terms) + "\n";
     if (before != kNever || run.result.shown.empty()) return text;
     for (const ShownValue& shown : run.result.shown) {
       const auto time = read_duration(shown.value);
-      const bool is_time = time && shown.value.find(' ') != std::string::npos;
+      const bool is_time = time && shown.value.contains(' ');
       text += text_.paragraph(shown.label + ": " + (is_time ? short_duration(*time) : shown.value), 2);
     }
     return text + "\n";
@@ -184,8 +187,7 @@ class Learner {
     const AskedResult& asked = run.result.asked.front();
     const std::string title = course_.steps[index].number + "  " + scenario.name;
     const std::string note =
-        is_repeat ? "  missed earlier"
-                  : "  step " + std::to_string(index + 1) + " of " + std::to_string(course_.steps.size());
+        is_repeat ? "  missed earlier" : fmt::format("  step {} of {}", index + 1, course_.steps.size());
     const Style style{terminal_.out_colours};
     const std::string idea = style(Colour::bold, pad_right(title, columns_ - note.size())) + style(Colour::dim, note) +
                              "\n\n" + text_.paragraph(scenario.step.idea, 0) + "\n";
@@ -309,8 +311,7 @@ int learn_command(const LearnOptions& options, const Terminal& terminal) {
     terminal.out << revision_sheet();
     return exit_code::holds;
   }
-  std::string step;
-  for (const std::string& word : options.words) step += (step.empty() ? "" : " ") + word;
+  const std::string step = joined(options.words, " ");
   Learner learner{terminal};
   if (options.list) {
     learner.list();

@@ -12,7 +12,7 @@ namespace kafkasim::sim {
 bool Pager::fits(const std::string& text) const {
   if (!is_interactive() || terminal_.rows == 0) return true;
   // print() can omit an empty last line.
-  return std::count(text.begin(), text.end(), '\n') - (text.ends_with("\n\n") ? 1 : 0) < terminal_.rows;
+  return std::ranges::count(text, '\n') - (text.ends_with("\n\n") ? 1 : 0) < terminal_.rows;
 }
 
 bool Pager::show(const std::vector<std::string>& blocks) {

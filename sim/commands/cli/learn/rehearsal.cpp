@@ -4,6 +4,8 @@
 #include <ostream>
 #include <string>
 
+#include <fmt/format.h>
+
 #include "core/base/stable_order.hpp"
 #include "sim/commands/cli/learn/answers.hpp"
 #include "sim/commands/cli/learn/prompt.hpp"
@@ -49,7 +51,7 @@ std::string open_heading(const std::vector<ModelAnswer>& questions, std::size_t 
                          const StudentProgress* progress) {
   if (index >= questions.size()) return "A question that you missed";
   const ModelAnswer& answer = questions[index];
-  std::string heading = "Open question " + std::to_string(index + 1) + " of " + std::to_string(questions.size());
+  std::string heading = fmt::format("Open question {} of {}", index + 1, questions.size());
   if (answer.is_essential) heading += ", essential";
   if (progress == nullptr) return heading;
   return heading + " (" + review_label(progress->state_of(progress_name(answer, *progress))) + ")";
@@ -100,7 +102,7 @@ std::string essentials_text(const std::vector<ModelAnswer>& questions, const Stu
     ++count;
     if (progress.state_of(progress_name(answer, progress)) != ReviewState::unseen) ++seen;
   }
-  return "You have seen " + std::to_string(seen) + " of the " + std::to_string(count) + " essential questions.";
+  return fmt::format("You have seen {} of the {} essential questions.", seen, count);
 }
 
 std::vector<ModelAnswer> rehearse(const std::vector<ModelAnswer>& questions, StudentProgress* progress,

@@ -3,6 +3,8 @@
 #include <filesystem>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -50,8 +52,8 @@ ListedExercise find_exercise(const std::string& word) {
   const std::string file =
       word.starts_with('-') ? "./" + word : word;  // a printed command must not take it for an option
   if (is_file) return listed_exercise(file, fs::canonical(word).string(), file);
-  throw OutputError{"there is no exercise " + in_quotes(word) + "; write a number from 1 to " +
-                    std::to_string(exercises.size()) + " or the name of a file" + similar_file_hint(word)};
+  throw OutputError{fmt::format("there is no exercise {}; write a number from 1 to {} or the name of a file{}",
+                                in_quotes(word), exercises.size(), similar_file_hint(word))};
 }
 
 std::string exercises_of_chapter(const std::string& title) {

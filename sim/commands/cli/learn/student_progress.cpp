@@ -7,7 +7,6 @@
 #include <optional>
 #include <ostream>
 
-#include "core/base/has_element.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/folder_lock.hpp"
@@ -59,7 +58,7 @@ QuestionReview stored_review(const JsonValue& review) {
 
 StudentProgress::StudentProgress(const Terminal& terminal) : terminal_{terminal}, file_{progress_file()} { load(); }
 
-bool StudentProgress::is_done(const std::string& step) const { return has_element(done_, step); }
+bool StudentProgress::is_done(const std::string& step) const { return std::ranges::contains(done_, step); }
 
 std::int64_t StudentProgress::due_day(const std::string& question) const {
   const auto review = reviews_.find(question);
@@ -67,7 +66,7 @@ std::int64_t StudentProgress::due_day(const std::string& question) const {
 }
 
 ReviewState StudentProgress::state_of(const std::string& question) const {
-  if (has_element(missed_, question)) return ReviewState::missed;
+  if (std::ranges::contains(missed_, question)) return ReviewState::missed;
   if (!reviews_.contains(question)) return ReviewState::unseen;
   return due_day(question) <= today_ ? ReviewState::due : ReviewState::not_due;
 }

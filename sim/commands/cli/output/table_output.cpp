@@ -2,6 +2,8 @@
 
 #include <ostream>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/output/review_json.hpp"
 #include "sim/commands/sweep/definition.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -30,8 +32,8 @@ TableOutput::TableOutput(const std::string& value, const char* excluded_option)
     : is_printed_{value == "csv" || value == "md"} {
   if (value.empty()) return;
   if (is_printed_ && excluded_option != nullptr)
-    throw OutputError{"--table " + value + " and " + excluded_option +
-                      " both need standard output; give --table a file, such as table." + value};
+    throw OutputError{fmt::format("--table {} and {} both need standard output; give --table a file, such as table.{}",
+                                  value, excluded_option, value)};
   const std::string format = lower_case(is_printed_ ? "." + value : std::filesystem::path{value}.extension().string());
   is_csv_ = format == ".csv";
   if (!is_printed_) file_.emplace(value, "--table", table_author, kMaxTableBytes);

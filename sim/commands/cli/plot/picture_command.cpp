@@ -12,6 +12,7 @@
 #include "sim/commands/sweepplot/sweep_pictures.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/files/test_verdict.hpp"
 #include "sim/present/plot/integrity_warnings.hpp"
@@ -83,21 +84,20 @@ int record_runs(const PlotOptions& options, const SlideOptions& slide, const Pic
 std::vector<RunData> chosen_runs(const fs::path& directory, const std::vector<std::string>& variants,
                                  const Terminal& terminal) {
   std::vector<RunData> runs;
-  std::string known;
+  std::vector<std::string> known;
   for (const std::string& folder : run_folders(directory)) {
     for (const std::string& damage : integrity_warnings(directory / folder))
       terminal.err << printable_line(damage) << "\n";
     RunData run = read_run(directory, folder);
-    known += (known.empty() ? "" : ", ") + run.variant;
-    if (variants.empty() || std::any_of(variants.begin(), variants.end(),
-                                        [&](const auto& name) { return selects_variant(name, run.variant); }))
+    if (!known.empty() || !run.variant.empty()) known.push_back(run.variant);
+    if (variants.empty() ||
+        std::ranges::any_of(variants, [&](const auto& name) { return selects_variant(name, run.variant); }))
       runs.push_back(std::move(run));
   }
   for (const std::string& variant : variants)
-    if (std::none_of(runs.begin(), runs.end(),
-                     [&](const RunData& run) { return selects_variant(variant, run.variant); }))
+    if (std::ranges::none_of(runs, [&](const RunData& run) { return selects_variant(variant, run.variant); }))
       throw OutputError{"--variant: the result has no variant '" + variant + "'; it has " +
-                        (known.empty() ? "none" : known)};
+                        (known.empty() ? "none" : joined(known, ", "))};
   if (runs.empty())
     throw OutputError{directory.string() + ": contains no result to plot (write one with kafkasim run FILE --out DIR)"};
   return runs;
@@ -111,7 +111,7 @@ void suggest_latency_plots(const PlotOptions& options, const Terminal& terminal)
     for (const std::string& metric : options.metrics)
       if (const std::size_t at = metric.rfind(call); at != std::string::npos)
         is_used = is_used || at == 0 || metric[at - 1] != '_';
-    if (is_used && std::count(options.plots.begin(), options.plots.end(), plot) == 0)
+    if (is_used && !std::ranges::contains(options.plots, plot))
       terminal.err << "kafkasim: " << call << ") is cumulative; for each interval, use --plot " << plot << "\n";
   }
 }

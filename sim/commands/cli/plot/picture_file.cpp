@@ -42,8 +42,8 @@ PictureFile::PictureFile(const std::string& name, bool is_chosen)
 void PictureFile::write(const Slide& chart, const Terminal& terminal) const {
   const Plot plot{fs::path{name_}.stem().string(), lay_out(chart), "run"};
   const auto lacks_glyphs = [&](const Glyphs& known) {
-    return format_ != "svg" && std::any_of(plot.data_files.begin(), plot.data_files.end(),
-                                           [&](const auto& file) { return !known.covers(file.second); });
+    return format_ != "svg" &&
+           std::ranges::any_of(plot.data_files, [&](const auto& file) { return !known.covers(file.second); });
   };
   const bool needs_fonts = lacks_glyphs({});  // most plots have only ASCII text, and listing the fonts takes time
   const Glyphs glyphs = needs_fonts ? Glyphs::installed() : Glyphs{};

@@ -5,7 +5,6 @@
 #include <set>
 #include <vector>
 
-#include "core/base/has_element.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
@@ -50,7 +49,7 @@ class Plotter {
     // A picture that somebody wrote into stays his; the others are drawn.
     const std::vector<std::string> taken = output_.conflicts(files);
     if (!taken.empty() && taken.size() == files.size()) output_.check_conflicts(files);
-    std::erase_if(tasks, [&](const Task& task) { return has_element(taken, task.file.string()); });
+    std::erase_if(tasks, [&](const Task& task) { return std::ranges::contains(taken, task.file.string()); });
     kept_.insert(kept_.end(), taken.begin(), taken.end());
     output_.folder(folder);
     OrderedWork pieces;

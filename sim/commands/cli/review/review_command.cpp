@@ -5,6 +5,8 @@
 #include <functional>
 #include <ostream>
 
+#include <fmt/format.h>
+
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/judge_threads.hpp"
 #include "sim/commands/cli/output/table_output.hpp"
@@ -48,8 +50,10 @@ std::optional<Review> load_review(const RunOptions& options, bool warns, const T
   source.variants = std::move(loaded.scenarios.front());
   keep_variants(source.variants, options.variants);
   if (source.variants.size() > kMaxDesigns)
-    throw OutputError{"a review can compare at most " + std::to_string(kMaxDesigns) + " designs, and this one has " +
-                      grouped(std::ssize(source.variants)) + "; select some with --variant, or vary fewer values"};
+    throw OutputError{
+        fmt::format("a review can compare at most {} designs, and this one has {}; select some with --variant, or vary "
+                    "fewer values",
+                    kMaxDesigns, grouped(std::ssize(source.variants)))};
   Diagnostics diagnostics;
   std::optional<Review> review = prepare_review(std::move(source), diagnostics);
   print_review_findings(diagnostics.sorted(), terminal);
@@ -114,7 +118,7 @@ class ReviewCommand {
 
  private:
   static bool is_one_design(const Review& review) {
-    return review.designs.size() == 1 && std::none_of(review.source.sets.begin(), review.source.sets.end(), is_varied);
+    return review.designs.size() == 1 && std::ranges::none_of(review.source.sets, is_varied);
   }
 
   // The scenario and its changes, as arguments. A user must save standard input to a file first.
@@ -125,7 +129,7 @@ class ReviewCommand {
   std::string review_line(const std::string& file, const std::vector<std::string>& sets,
                           std::optional<SeedRange> seeds) const {
     const std::string words = "kafkasim review" + design_arguments(file, sets) + variant_options(options_.variants);
-    return seeds ? words + " --seeds " + std::to_string(seeds->first) + ".." + std::to_string(seeds->second) : words;
+    return seeds ? fmt::format("{} --seeds {}..{}", words, seeds->first, seeds->second) : words;
   }
 
   std::string own_line(const Review& review) const {

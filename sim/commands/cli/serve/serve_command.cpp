@@ -8,6 +8,8 @@
 #include <filesystem>
 #include <ostream>
 
+#include <fmt/format.h>
+
 #include "core/base/invariant.hpp"
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
@@ -18,6 +20,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/files/file_protection.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/run/expect/metric_uses.hpp"
@@ -139,8 +142,8 @@ void read_advertised(std::string text, wire::SessionSettings& settings) {
   }
   if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
   const bool is_name = !text.empty() && text.size() < 254 &&
-                       std::all_of(
-                           text.begin(), text.end(),
+                       std::ranges::all_of(
+                           text,
                            [](unsigned char letter) {
                              return std::isalnum(letter) != 0 || letter == '.' || letter == '-' || letter == '_';
                            });
@@ -208,17 +211,16 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
   if (!scenario) return exit_code::usage;
   for (const MetricUse& use : metric_uses(*scenario))
     if (processes.witness.empty() && needs_witness(*use.name))
-      throw OutputError{
-          use.place.file + ":" + std::to_string(use.place.line) + ": '" + std::string{use.name->name} +
-          "' cannot be known from requests; let the application list its records, and add --witness FILE"};
+      throw OutputError{fmt::format(
+          "{}:{}: '{}' cannot be known from requests; let the application list its records, and add --witness FILE",
+          use.place.file, use.place.line, use.name->name)};
   for (const Entry& entry : scenario->timeline)
     if (entry.is<verbs::KillWorker, verbs::TerminateWorker>() && processes.worker.empty())
-      throw OutputError{entry.place.file + ":" + std::to_string(entry.place.line) + ": '" +
-                        std::string{entry.verb().name} + "' needs --worker COMMAND"};
+      throw OutputError{
+          fmt::format("{}:{}: '{}' needs --worker COMMAND", entry.place.file, entry.place.line, entry.verb().name)};
   for (const std::string& feed : processes.feeds)
     if (const std::string topic = wire::feed_topic(feed);
-        std::none_of(scenario->topics.begin(), scenario->topics.end(),
-                     [&topic](const TopicSpec& declared) { return declared.name == topic; }))
+        std::ranges::none_of(scenario->topics, [&topic](const TopicSpec& declared) { return declared.name == topic; }))
       throw OutputError{"--feed: the scenario has no topic '" + topic + "'; declare it under `topics` in a file"};
   const wire::SessionSettings settings = session_settings(options, terminal);
   const wire::SecurityOptions& security = options.security;  // the session reads its files later
@@ -272,9 +274,8 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
 }
 
 int tell_command(const std::vector<std::string>& words, std::optional<std::int32_t> port, const Terminal& terminal) {
-  std::string line;
-  for (const std::string& word : words) line += (line.empty() ? "" : " ") + word;
-  std::replace(line.begin(), line.end(), '\n', ' ');
+  std::string line = joined(words, " ");
+  std::ranges::replace(line, '\n', ' ');
   const std::string answer = wire::send_control_line(line, port);
   if (answer.front() == wire::kAnswerError) throw OutputError{answer.substr(1, answer.size() - 2)};
   terminal.out << printable(answer.substr(1));

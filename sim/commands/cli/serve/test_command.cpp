@@ -1,6 +1,9 @@
 // `kafkasim test`.
 #include <algorithm>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "sim/commands/apptest/application_test.hpp"
 #include "sim/commands/apptest/bugs.hpp"
 #include "sim/commands/cli/installed_files.hpp"
@@ -16,11 +19,10 @@ namespace kafkasim::sim {
 namespace {
 
 void check_names(const char* option, const std::vector<std::string>& given, const std::vector<std::string>& known) {
-  std::string list;
-  for (const std::string& name : known) list += (list.empty() ? "" : ", ") + name;
   for (const std::string& name : given)
-    if (std::count(known.begin(), known.end(), name) == 0)
-      throw OutputError{std::string{option} + ": '" + printable_line(name) + "' is unknown; choose from " + list};
+    if (!std::ranges::contains(known, name))
+      throw OutputError{
+          fmt::format("{}: '{}' is unknown; choose from {}", option, printable_line(name), fmt::join(known, ", "))};
 }
 
 }  // namespace

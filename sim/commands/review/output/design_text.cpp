@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/commands/runner/scenario_tree.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
@@ -16,7 +17,7 @@ void add_written_keys(const Node& section, KeyTexts& keys) {
   for (const Field& field : section.fields) {
     if (field.key.ends_with("config")) {
       add_written_keys(field.value, keys);
-    } else if (std::none_of(keys.begin(), keys.end(), [&](const auto& key) { return key.first == field.key; })) {
+    } else if (std::ranges::none_of(keys, [&](const auto& key) { return key.first == field.key; })) {
       keys.emplace_back(field.key,
                         field.value.is_text() ? field.value.text : yaml_text(field.value, YamlStyle::one_line));
     }
@@ -25,9 +26,9 @@ void add_written_keys(const Node& section, KeyTexts& keys) {
 
 std::string design_line(const std::string& subject, KeyTexts keys, const Node* section) {
   if (section != nullptr) add_written_keys(*section, keys);
-  std::string line;
-  for (const auto& [key, value] : keys) line += (line.empty() ? "" : ", ") + key + "=" + value;
-  return subject + ": " + line;
+  std::vector<std::string> settings;
+  for (const auto& [key, value] : keys) settings.push_back(key + "=" + value);
+  return subject + ": " + joined(settings, ", ");
 }
 
 KeyTexts producer_keys(const ProducerConfig& config) {
@@ -56,9 +57,9 @@ std::vector<std::string> design_lines(const Design& design) {
     lines.push_back(design_line("Topic " + topic.name, std::move(keys), topics ? topics->find(topic.name) : nullptr));
   }
   for (const Field& producer : entries("producers")) {
-    const auto spec =
-        std::find_if(scenario.producers.begin(), scenario.producers.end(),
-                     [&](const ProducerSpec& candidate) { return without_instance(candidate.name) == producer.key; });
+    const auto spec = std::ranges::find_if(scenario.producers, [&](const ProducerSpec& candidate) {
+      return without_instance(candidate.name) == producer.key;
+    });
     lines.push_back(design_line("Producer " + producer.key,
                                 spec == scenario.producers.end() ? KeyTexts{} : producer_keys(spec->config),
                                 &producer.value));

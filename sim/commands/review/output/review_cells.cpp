@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/record_harms.hpp"
 #include "sim/common/text/number_format.hpp"
 
@@ -14,21 +16,20 @@ constexpr Duration kShortestShownWait = 1s;
 
 std::vector<FigureValue> figures_of_row(const ReviewRow& row) {
   std::vector<FigureValue> figures;
-  for (const ReviewedRun& run : row.runs)
-    figures.insert(figures.end(), run.outcome.figures.begin(), run.outcome.figures.end());
+  for (const ReviewedRun& run : row.runs) figures.append_range(run.outcome.figures);
   return figures;
 }
 
 std::vector<ReviewedHarm> harms_of_row(const ReviewRow& row) {
   std::vector<ReviewedHarm> harms;
-  for (const ReviewedRun& run : row.runs) harms.insert(harms.end(), run.harms.begin(), run.harms.end());
+  for (const ReviewedRun& run : row.runs) harms.append_range(run.harms);
   return harms;
 }
 
 // " (billing)", if there is another client that also writes, or that also reads.
 std::string client_suffix(const std::vector<FigureValue>& figures, const FigureValue& value) {
   const auto writes = [](const FigureValue& figure) { return row_of(Figure::lost).has_role(figure.role); };
-  const bool has_other = std::any_of(figures.begin(), figures.end(), [&](const FigureValue& other) {
+  const bool has_other = std::ranges::any_of(figures, [&](const FigureValue& other) {
     return !other.client.empty() && other.client != value.client && writes(other) == writes(value);
   });
   return has_other && !value.client.empty() ? " (" + value.client + ")" : "";
@@ -40,7 +41,7 @@ std::string wait_text(const FigureValue& value) {
   if (value.amount == kNotRecovered || time < 1min) return amount_text(value.figure, value.amount);
   const std::int64_t seconds = (time + 500ms) / 1s;
   return seconds == kRecoveryGoal / 1s && time > kRecoveryGoal
-             ? std::to_string(seconds) + "." + std::to_string((time - kRecoveryGoal + 100ms - 1ns) / 100ms) + " s"
+             ? fmt::format("{}.{} s", seconds, (time - kRecoveryGoal + 100ms - 1ns) / 100ms)
              : grouped(seconds) + " s";
 }
 
@@ -85,7 +86,7 @@ DesignCell recovery_cell(const ReviewFault& fault, const std::vector<FigureValue
 
 std::size_t failed_faults(const GoalRow& goal) {
   return static_cast<std::size_t>(
-      std::count_if(goal.cells.begin(), goal.cells.end(), [](const GoalCell& cell) { return cell.failed_seeds > 0; }));
+      std::ranges::count_if(goal.cells, [](const GoalCell& cell) { return cell.failed_seeds > 0; }));
 }
 
 std::string as_sentence(const std::string& reason) { return reason.empty() ? "" : reason + "."; }
@@ -103,19 +104,18 @@ std::vector<std::string> row_notes(const Review& review, std::string (*text_of)(
       const std::string text = text_of(reviewed.rows[i]);
       if (text.empty() || reviewed.rows[i].verdict() == RowVerdict::pending) continue;
       const std::string& fault = reviewed.design.faults[i].label;
-      auto known = std::find_if(found.begin(), found.end(),
-                                [&](const RowNote& other) { return other.fault == fault && other.text == text; });
+      auto known =
+          std::ranges::find_if(found, [&](const RowNote& other) { return other.fault == fault && other.text == text; });
       if (known == found.end()) known = found.insert(known, {fault, text, {}});
       known->designs.push_back(design_name(review, reviewed));
     }
   std::vector<std::string> notes;
   for (const RowNote& note : found) {
-    const auto alike = static_cast<std::size_t>(std::count_if(found.begin(), found.end(), [&](const RowNote& other) {
-      return other.text == note.text && other.designs == note.designs;
-    }));
+    const auto alike = static_cast<std::size_t>(std::ranges::count_if(
+        found, [&](const RowNote& other) { return other.text == note.text && other.designs == note.designs; }));
     const std::string designs = note.designs.size() < review.designs.size() ? " (" + joined(note.designs) + ")" : "";
     const std::string line = (alike > most_alike ? counted_faults(alike) : note.fault) + designs + ": " + note.text;
-    if (std::count(notes.begin(), notes.end(), line) == 0) notes.push_back(line);
+    if (!std::ranges::contains(notes, line)) notes.push_back(line);
   }
   return notes;
 }
@@ -155,8 +155,7 @@ DesignCell design_cell(const DesignReview& review, std::size_t fault) {
     return {harm->kind == HarmKind::missing ? DesignCell::Kind::missing : DesignCell::Kind::wrong, harm_cell(row)};
   if (row.verdict() == RowVerdict::not_tested) return {DesignCell::Kind::not_tested, "not tested"};
   const std::vector<const ReviewGoal*> failed = failed_goals(review, row);
-  const auto late =
-      std::find_if(failed.begin(), failed.end(), [](const auto* goal) { return goal->is_about_recovery(); });
+  const auto late = std::ranges::find_if(failed, [](const auto* goal) { return goal->is_about_recovery(); });
   const bool is_double = review.design.faults[fault].is_double;
   if (late == failed.end() && !failed.empty()) return {DesignCell::Kind::late, "fails a goal", failed.front()->label};
   if (is_double && failed.empty())
@@ -171,8 +170,7 @@ std::vector<TableFault> table_faults(const Review& review) {
   for (std::size_t design = 0; design < review.designs.size(); ++design) {
     const std::vector<ReviewFault>& faults = review.designs[design].design.faults;
     for (std::size_t i = 0; i < faults.size(); ++i) {
-      auto row =
-          std::find_if(rows.begin(), rows.end(), [&](const auto& line) { return line.fault->name == faults[i].name; });
+      auto row = std::ranges::find_if(rows, [&](const auto& line) { return line.fault->name == faults[i].name; });
       if (row == rows.end())
         row = rows.insert(row, {&faults[i], std::vector(review.designs.size(), TableFault::kAbsent)});
       row->indices[design] = i;
@@ -255,8 +253,8 @@ std::vector<GoalSummary> goal_summaries(const DesignReview& review) {
 
 std::string review_title(const Review& review) {
   const std::vector<TableFault> rows = table_faults(review);
-  const auto faults = std::count_if(rows.begin(), rows.end(),
-                                    [](const TableFault& row) { return row.fault->kind != ReviewFault::Kind::none; });
+  const auto faults =
+      std::ranges::count_if(rows, [](const TableFault& row) { return row.fault->kind != ReviewFault::Kind::none; });
   return review.designs.front().design.scenario->name + " under " + counted_faults(static_cast<std::size_t>(faults));
 }
 
@@ -301,9 +299,9 @@ std::vector<std::string> traffic_notes(const Review& review) {
   std::vector<std::string> notes;
   for (const DesignReview& reviewed : review.designs)
     for (const std::string& assumption : reviewed.design.traffic.assumptions) {
-      const bool is_common = std::all_of(review.designs.begin(), review.designs.end(), [&](const DesignReview& other) {
+      const bool is_common = std::ranges::all_of(review.designs, [&](const DesignReview& other) {
         const std::vector<std::string>& own = other.design.traffic.assumptions;
-        return std::count(own.begin(), own.end(), assumption) > 0;
+        return std::ranges::contains(own, assumption);
       });
       if (!is_common) notes.push_back(design_name(review, reviewed) + ": " + assumption);
       if (is_common && &reviewed == review.designs.data()) notes.push_back(assumption);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/output/review_cells.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -118,12 +120,11 @@ std::string csv_lines_of_run(const std::string& start, const Design& design, con
                                : untested.empty() ? RowVerdict::passed
                                                   : RowVerdict::not_tested;
     if (fails || design.goals[goal].applies_to(fault))
-      text += prefix + ",goal," + csv_field(design.goals[goal].name) + ",,," + std::string{name(verdict)} + "\n";
+      text += fmt::format("{},goal,{},,,{}\n", prefix, csv_field(design.goals[goal].name), name(verdict));
   }
   for (const FigureValue& value : run.outcome.figures)
-    text += prefix + ",figure," + std::string{row_of(value.figure).name} + "," + csv_field(value.client) + "," +
-            std::string{unit_of_figure(value.figure)} + "," +
-            (is_not_recovered(value) ? kCsvInfinity : number_of_figure(value)) + "\n";
+    text += fmt::format("{},figure,{},{},{},{}\n", prefix, row_of(value.figure).name, csv_field(value.client),
+                        unit_of_figure(value.figure), is_not_recovered(value) ? kCsvInfinity : number_of_figure(value));
   return text;
 }
 
@@ -154,7 +155,7 @@ bool is_review_csv(std::string_view text) {
   if (!text.starts_with(kReviewCsvColumns)) return false;
   const Csv csv = parse_csv(text);
   const std::size_t kind = csv.column("kind");
-  return std::all_of(csv.rows.begin(), csv.rows.end(), [&](const std::vector<std::string>& row) {
+  return std::ranges::all_of(csv.rows, [&](const std::vector<std::string>& row) {
     return row.size() == csv.names.size() && (row[kind] == "figure" || row[kind] == "goal" || row[kind] == "reason");
   });
 }
@@ -165,8 +166,8 @@ std::string review_csv(const Review& review) {
     for (std::size_t i = 0; i < reviewed.rows.size(); ++i) {
       const ReviewRow& row = reviewed.rows[i];
       const ReviewFault& fault = reviewed.design.faults[i];
-      const std::string start = csv_field(reviewed.design.scenario->variant) + "," + csv_field(fault.name) + "," +
-                                csv_field(fault.label) + "," + std::string{name(row.verdict())} + ",";
+      const std::string start = fmt::format("{},{},{},{},", csv_field(reviewed.design.scenario->variant),
+                                            csv_field(fault.name), csv_field(fault.label), name(row.verdict()));
       if (row.verdict() < RowVerdict::passed)
         text += start + ",reason,,,," + csv_field(row.not_applicable) + "\n";
       else

@@ -5,9 +5,12 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/output/design_text.hpp"
 #include "sim/commands/review/output/review_cells.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/terminal/table_export.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
@@ -57,13 +60,12 @@ std::string markdown_designs(const Review& review) {
   std::vector<std::string> common, own;
   for (std::size_t i = 0; i < designs.size(); ++i)
     for (const std::string& line : designs[i]) {
-      const bool is_common = std::all_of(designs.begin(), designs.end(), [&](const auto& lines) {
-        return std::count(lines.begin(), lines.end(), line) > 0;
-      });
+      const bool is_common =
+          std::ranges::all_of(designs, [&](const auto& lines) { return std::ranges::contains(lines, line); });
       if (is_common && i == 0) common.push_back(line);
       if (!is_common) own.push_back("In " + design_name(review, review.designs[i]) + ", " + line);
     }
-  common.insert(common.end(), own.begin(), own.end());
+  common.append_range(own);
   std::vector<std::string> changes = review.source.sets;
   std::erase_if(changes, is_varied);
   return "## The design\n\n" + markdown_list(common) + "All other settings have Kafka's defaults." +
@@ -74,9 +76,9 @@ std::string markdown_comparison(const Review& review) {
   std::vector<std::vector<std::string>> rows{{"Fault"}, {"**Result**"}};
   for (const DesignReview& reviewed : review.designs) {
     rows[0].push_back(escaped_for_markdown(design_name(review, reviewed)));
-    std::string result;
-    for (const DesignCell& line : column_verdicts(reviewed)) result += (result.empty() ? "" : "; ") + line.text;
-    rows[1].push_back("**" + escaped_for_markdown(result) + "**");
+    std::vector<std::string> verdicts;
+    for (const DesignCell& line : column_verdicts(reviewed)) verdicts.push_back(line.text);
+    rows[1].push_back("**" + escaped_for_markdown(joined(verdicts, "; ")) + "**");
   }
   for (const TableFault& line : table_faults(review)) {
     std::vector<std::string>& cells = rows.emplace_back(1, escaped_for_markdown(line.fault->label));
@@ -121,11 +123,10 @@ std::string markdown_goals(const DesignReview& review) {
     const GoalRow row = review.goal_row(goal);
     for (std::size_t fault = 0; fault < row.cells.size(); ++fault)
       if (const GoalCell& cell = row.cells[fault]; cell.failed_seeds > 0)
-        text +=
-            "  - " +
-            escaped_for_markdown(review.design.faults[fault].label + " (--fault " + review.design.faults[fault].name +
-                                 " --seed " + std::to_string(cell.seed) + "). " + cell.measured) +
-            "\n";
+        text += "  - " +
+                escaped_for_markdown(fmt::format("{} (--fault {} --seed {}). {}", review.design.faults[fault].label,
+                                                 review.design.faults[fault].name, cell.seed, cell.measured)) +
+                "\n";
   }
   return text + "\n";
 }
@@ -146,7 +147,7 @@ std::string markdown_omissions(const Review& review) {
   std::vector<std::string> notes = omission_notes(review, RowVerdict::not_tested);
   for (const std::vector<std::string>& more :
        {omission_notes(review, RowVerdict::not_applicable), traffic_notes(review)})
-    notes.insert(notes.end(), more.begin(), more.end());
+    notes.append_range(more);
   if (has_pending_rows(review)) notes.emplace_back("The review was stopped before all rows were finished.");
   notes.emplace_back("Other faults, other lengths and other combinations of faults.");
   notes.emplace_back("Your hardware and your application's code. The figures come from a model of Kafka.");

@@ -6,8 +6,11 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/commands/review/output/review_cells.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
@@ -35,11 +38,12 @@ std::string grid_text(std::vector<GridRow> rows, std::size_t first_number, const
   }
   std::string text;
   for (const GridRow& row : rows) {
-    std::string line;
+    std::vector<std::string> cells;
     for (std::size_t i = 0; i < row.size(); ++i) {
       const std::string blanks(widths[i] - width(row[i].text), ' '), cell = style(row[i].colour, row[i].text);
-      line += (i == 0 ? "" : "  ") + (i >= first_number ? blanks + cell : cell + blanks);
+      cells.push_back(i >= first_number ? blanks + cell : cell + blanks);
     }
+    std::string line = joined(cells, "  ");
     text += line.erase(line.find_last_not_of(' ') + 1) + "\n";
   }
   return text;
@@ -82,8 +86,8 @@ std::string one_design_text(const Review& review, const Style& style) {
   constexpr const char* kLegend =
       "      A time in parentheses is not judged. A record that is processed again fails no default goal.";
   const std::vector<ReviewedRun>& without_fault = reviewed.rows.front().runs;
-  const bool has_usual_harm = std::any_of(without_fault.begin(), without_fault.end(),
-                                          [](const ReviewedRun& run) { return !run.harms.empty(); });
+  const bool has_usual_harm =
+      std::ranges::any_of(without_fault, [](const ReviewedRun& run) { return !run.harms.empty(); });
   const std::string legend =
       kLegend + std::string{has_usual_harm ? "\n      A fault's row has only the harm that the fault adds." : ""};
   return grid_text(std::move(rows), 3, style) + style(Colour::dim, legend) + "\n\n" +
@@ -111,7 +115,7 @@ std::string designs_grid(const Review& review, std::size_t first, std::size_t en
       notes.push_back({cell.note, Colour::dim});
     }
     rows.push_back(std::move(cells));
-    if (std::any_of(notes.begin(), notes.end(), [](const GridCell& note) { return !note.text.empty(); }))
+    if (std::ranges::any_of(notes, [](const GridCell& note) { return !note.text.empty(); }))
       rows.push_back(std::move(notes));
   }
   return grid_text(std::move(rows), SIZE_MAX, style);
@@ -151,16 +155,15 @@ std::vector<std::string> condition_notes(const Review& review) {
   for (const DesignReview& reviewed : review.designs)
     for (std::size_t goal = 0; goal < reviewed.design.goals.size(); ++goal) {
       const GoalRow row = reviewed.goal_row(goal);
-      const auto cell =
-          std::find_if(row.cells.begin(), row.cells.end(), [](const auto& c) { return c.failed_seeds > 0; });
+      const auto cell = std::ranges::find_if(row.cells, [](const auto& c) { return c.failed_seeds > 0; });
       const bool is_default = reviewed.design.goals[goal].kind < ReviewGoal::Kind::conditions;
       if (cell == row.cells.end() ||
           (is_default && !(cell == row.cells.begin() && reviewed.design.goals[goal].is_about_recovery())))
         continue;
       const std::string design = design_name(review, reviewed);
-      notes.push_back(row.label + " (" + (design.empty() ? "" : design + ", ") + "fault " +
-                      reviewed.design.faults[static_cast<std::size_t>(cell - row.cells.begin())].name + ", seed " +
-                      std::to_string(cell->seed) + "): " + cell->measured);
+      notes.push_back(fmt::format("{} ({}fault {}, seed {}): {}", row.label, design.empty() ? "" : design + ", ",
+                                  reviewed.design.faults[static_cast<std::size_t>(cell - row.cells.begin())].name,
+                                  cell->seed, cell->measured));
     }
   return notes;
 }
@@ -225,8 +228,8 @@ std::string worst_run_options(const Review& review) {
   const DesignReview* chosen = nullptr;
   std::ptrdiff_t fewest = 0;
   for (const DesignReview& reviewed : review.designs) {
-    const auto failed = std::count_if(reviewed.rows.begin(), reviewed.rows.end(),
-                                      [](const ReviewRow& row) { return row.verdict() == RowVerdict::failed; });
+    const auto failed =
+        std::ranges::count_if(reviewed.rows, [](const ReviewRow& row) { return row.verdict() == RowVerdict::failed; });
     if (failed > 0 && (chosen == nullptr || failed < fewest)) std::tie(chosen, fewest) = std::pair{&reviewed, failed};
   }
   if (chosen == nullptr) return "";
@@ -240,8 +243,9 @@ std::string worst_run_options(const Review& review) {
       std::tie(worst, fault) = std::pair{run, chosen->design.faults[i].name};
   }
   const bool needs_variant = review.designs.size() > 1 || !chosen->design.scenario->variant.empty();
-  return variant_options({needs_variant ? chosen->design.scenario->variant : ""}) + " --fault " + shell_word(fault) +
-         " --seed " + std::to_string(worst->outcome.seed);
+  return fmt::format("{} --fault {} --seed {}",
+                     variant_options({needs_variant ? chosen->design.scenario->variant : ""}), shell_word(fault),
+                     worst->outcome.seed);
 }
 
 std::string review_warning_lines(const Review& review) {
@@ -255,7 +259,7 @@ std::string review_warning_lines(const Review& review) {
       for (const RunWarning& warning : run->outcome.warnings) {
         const Place& place = warning.place.line > 0 ? warning.place : fault.place;
         const std::string text = "in the row '" + fault.label + "': " + warning.text();
-        if (std::none_of(warnings.begin(), warnings.end(), [&](const auto& known) { return known.text == text; }))
+        if (std::ranges::none_of(warnings, [&](const auto& known) { return known.text == text; }))
           warnings.push_back({{review.source.file, place.line, place.column}, text});
       }
     }

@@ -1,6 +1,7 @@
 #include "sim/present/page_data/diagram/asked_metrics.hpp"
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/record/result/table/measurements.hpp"
 
@@ -35,12 +36,12 @@ bool concerns_figure(const FigureRow& asked, const FigureRow& problem) {
 // The rows of a table are in parentheses, unless there is only one.
 std::string items_text(const Value& value) {
   if (value.kind != Value::Kind::list && value.kind != Value::Kind::set) return to_text(value);
-  std::string text;
+  std::vector<std::string> texts;
   for (const Value& item : value.items) {
     const bool is_row = !item.items.empty() && value.items.size() > 1;
-    text += (&item == value.items.data() ? "" : ", ") + (is_row ? "(" + items_text(item) + ")" : items_text(item));
+    texts.push_back(is_row ? "(" + items_text(item) + ")" : items_text(item));
   }
-  return value.items.empty() ? "none" : text;
+  return texts.empty() ? "none" : joined(texts, ", ");
 }
 
 // A fraction of 100 or more is rounded, as in the summary. A unit that ends the label is not repeated.

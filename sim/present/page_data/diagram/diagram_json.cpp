@@ -76,7 +76,7 @@ std::string diagram_json(const StepSources& run, const std::vector<Frame>& frame
   const OutcomeText outcome = outcome_text(run);
   std::vector<std::string>& last_lines = steps.back().lines;
   for (const std::string& line : outcome.lines)
-    if (std::count(last_lines.begin(), last_lines.end(), line) == 0) last_lines.push_back(line);
+    if (!std::ranges::contains(last_lines, line)) last_lines.push_back(line);
   const std::size_t frame_bytes = frame_json(view, grouping, frames[frames.size() / 2], "").size();
   const std::size_t frame_budget = kDiagramBytes / frame_bytes;
   // A long step gets a share by its length, so that the diagram stays close to the playhead.

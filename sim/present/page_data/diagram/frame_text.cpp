@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "sim/present/page_data/diagram/rebalance_text.hpp"
@@ -78,7 +79,7 @@ class FrameText {
     for (std::size_t i = 1; i < std::min(topics_.size(), kFrameTopics); ++i)
       for (const Message& sentence : topics_[i].parts()) {
         const std::string words = sentence.sentence();
-        if (text.find(words) != std::string::npos) continue;  // two clients wait for the same reason
+        if (text.contains(words)) continue;  // two clients wait for the same reason
         if (notes.size() + text.size() + words.size() > space) break;
         text += " " + words;
       }
@@ -118,7 +119,7 @@ class FrameText {
       const ProblemPart* part = applies && has_total ? new_part(problem) : nullptr;
       if (part == nullptr) continue;
       const Message statement = Message{problem.statement}.set({"partitions", Message{}});
-      const bool is_line = std::count(step_.lines.begin(), step_.lines.end(), step_line(statement)) > 0;
+      const bool is_line = std::ranges::contains(step_.lines, step_line(statement));
       return add_client_problem(is_line ? Message{} : Message{"diagram.in-all", {{"problem", statement}}},
                                 part->sentences());
     }
@@ -330,8 +331,8 @@ class FrameText {
     }
     if (producers.empty() && groups.empty()) return;
     add({producers.empty() ? "diagram.reads" : "diagram.writes",
-         {{"producers", std::vector<std::string>{producers.begin(), producers.end()}},
-          {"groups", std::vector<std::string>{groups.begin(), groups.end()}}}});
+         {{"producers", std::vector<std::string>{std::from_range, producers}},
+          {"groups", std::vector<std::string>{std::from_range, groups}}}});
   }
 
   const StepSources& run_;

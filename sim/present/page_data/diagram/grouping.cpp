@@ -84,7 +84,7 @@ void Grouping::find_fates(const std::vector<Frame>& frames) {
     }
   std::vector<std::int64_t> sorted;
   for (const auto& [tp, peak] : peaks) sorted.push_back(peak);
-  std::sort(sorted.begin(), sorted.end());
+  std::ranges::sort(sorted);
   for (const auto& [tp, peak] : peaks)
     if (peak > std::max(kLargeBacklog, kTimesTheMedian * sorted[sorted.size() / 2])) raise(tp, large_backlog);
   for (const auto& [tp, history] : view_.history().partitions()) {

@@ -11,7 +11,7 @@ namespace kafkasim::sim::page {
 
 std::vector<std::vector<HostIndex>> network_sides(const Frame& frame, const std::vector<HostIndex>& servers) {
   using Edge = std::pair<HostIndex, HostIndex>;
-  const auto is_cut = [&](Edge edge) { return std::binary_search(frame.cuts.begin(), frame.cuts.end(), edge); };
+  const auto is_cut = [&](Edge edge) { return std::ranges::binary_search(frame.cuts, edge); };
   std::vector<Edge> edges;
   for (const HostIndex from : servers)
     for (const HostIndex to : servers)

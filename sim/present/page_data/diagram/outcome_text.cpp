@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/present/page_data/diagram/asked_metrics.hpp"
 #include "sim/present/page_data/diagram/rebalance_text.hpp"
 #include "sim/present/page_data/diagram/setup_text.hpp"
@@ -118,7 +119,7 @@ std::vector<Passage> closing_passages(const Result& result, bool has_problems) {
 std::string lesson_answer(const Result& result) {
   if (result.question.empty() || result.about.empty() || result.expectations.empty() || !result.holds()) return "";
   std::string about = result.about.substr(0, result.about.find_last_not_of('\n') + 1);
-  std::replace(about.begin(), about.end(), '\n', ' ');
+  std::ranges::replace(about, '\n', ' ');
   return say("diagram.answer", {{"question", result.question}, {"answer", about}});
 }
 
@@ -161,8 +162,10 @@ OutcomeText outcome_text(const StepSources& run) {
   }
   for (Passage& passage : closing_passages(result, !problems.empty())) passages.push_back(std::move(passage));
   select_passages(passages, outcome.answer.empty() ? kCauseCharacters : kCauseCharactersOfLesson);
+  std::vector<std::string> causes;
   for (const Passage& passage : passages)
-    if (!passage.text.empty()) outcome.causes += (outcome.causes.empty() ? "" : " ") + passage.text;
+    if (!passage.text.empty()) causes.push_back(passage.text);
+  outcome.causes = joined(causes, " ");
   return outcome;
 }
 

@@ -1,6 +1,7 @@
 #include "sim/present/page_data/diagram/rebalance_text.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -42,8 +43,7 @@ Message describe_pauses(std::string_view id, const GroupFigures& group, std::siz
     longest = std::max(longest, pause.span.end - pause.span.begin);
   }
   if (partitions.empty()) return {};
-  Message message{id,
-                  {{"partitions", std::vector<std::string>{partitions.begin(), partitions.end()}}, {"time", longest}}};
+  Message message{id, {{"partitions", std::vector<std::string>{std::from_range, partitions}}, {"time", longest}}};
   if (shortest < longest / 10 * 9) message.set({"shortest", shortest});
   return message.set({"earlier", earlier});
 }
@@ -67,14 +67,14 @@ Message describe_moves(const GroupFigures& group, std::size_t rebalance) {
   Message message =
       describe_pauses(others.empty() ? "diagram.paused.moved" : "diagram.paused.also", group, rebalance, kStart);
   if (!message || others.empty()) return message;
-  return message.set({"others", std::vector<std::string>{others.begin(), others.end()}}).set({"longest", longest});
+  return message.set({"others", std::vector<std::string>{std::from_range, others}}).set({"longest", longest});
 }
 
 std::vector<std::string> new_owners(const RebalanceFigures& rebalance) {
   std::set<std::string> owners;
   for (const PauseFigures& pause : rebalance.anatomy)
     if (!pause.member.empty()) owners.insert(say("state.consumer", {{"name", pause.member}}));
-  return {owners.begin(), owners.end()};
+  return {std::from_range, owners};
 }
 
 Message pauses_of_rebalance(const StepSources& run, std::size_t group, std::size_t number) {
@@ -149,7 +149,7 @@ std::vector<Message> rebalance_state(const StepSources& run, std::size_t group, 
   if (paused.size() > 1 && paused.size() == partitions)
     sentences.push_back({"diagram.paused.all", {{"count", partitions}}});
   else if (!paused.empty())
-    sentences.push_back({"diagram.paused", {{"partitions", std::vector<std::string>{paused.begin(), paused.end()}}}});
+    sentences.push_back({"diagram.paused", {{"partitions", std::vector<std::string>{std::from_range, paused}}}});
   return sentences;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -16,9 +17,11 @@ constexpr std::size_t kMaxVariantCharacters = 200, kMaxTraitCharacters = 90;
 
 // The differences that the summary lists for a variant or a client, as far as they fit.
 std::string listed_traits(const std::vector<Trait>& traits, const std::string& name, std::size_t characters) {
-  std::string text;
+  std::vector<std::string> texts;
   for (const Trait& trait : traits)
-    if (trait.of == name) text += (text.empty() ? "" : ", ") + trait.text;
+    if (trait.of == name) texts.push_back(trait.text);
+  std::erase(texts, "");
+  std::string text = joined(texts, ", ");
   // A condition of the timeline means nothing without the file.
   for (const char* comparison : {" == ", " != ", " < ", " <= ", " > ", " >= "})
     for (std::size_t at = text.find(comparison); at != std::string::npos; at = text.find(comparison)) {

@@ -102,13 +102,13 @@ bool shows_worst_problem(const Result& result, const StoryLine& line) {
   if (result.problems.empty()) return false;
   const Problem& worst = result.problems.front();
   if (!worst.is_sum || worst.of_start_up || worst.parts.empty() || worst.parts.front().findings.empty()) return false;
-  return std::count(line.findings.begin(), line.findings.end(), worst.parts.front().findings.front()) > 0;
+  return std::ranges::contains(line.findings, worst.parts.front().findings.front());
 }
 
 // Inserts a line that the story lacks, unless it is there already.
 void insert_line(const StoryLine& added, std::vector<StoryLine>& lines) {
   const auto is_later = [&](const StoryLine& line) { return line.at > added.at; };
-  const auto next = std::find_if(lines.begin(), lines.end(), is_later);
+  const auto next = std::ranges::find_if(lines, is_later);
   if (next == lines.begin() || next[-1].at != added.at || next[-1].events[0].message != added.events[0].message)
     lines.insert(next, added);
 }
@@ -162,7 +162,7 @@ void describe_settling(std::vector<StoryLine> lines, DiagramStep& step) {
   const auto restarts_machines = [&](const StoryLine& line) {
     return line.at == step.begin && line.kind == StoryKind::action && !line.is_entry && !line.events[0].hosts.empty();
   };
-  if (const auto line = std::find_if(lines.begin(), lines.end(), restarts_machines); line != lines.end()) {
+  if (const auto line = std::ranges::find_if(lines, restarts_machines); line != lines.end()) {
     step.lines = {event_sentences(*line, false)};
     lines.erase(line);
   }
@@ -256,7 +256,7 @@ std::vector<DiagramStep> diagram_steps(const StepSources& run, const std::vector
   if (settles) {
     settle_phase = settling_step(settling, frames, steps.back().first + 1, traffic_end);
     settle_phase.begin = std::max(settle_phase.begin, frames[steps.back().first].at);
-    settle_phase.lines.insert(settle_phase.lines.begin(), ending.lines.begin(), ending.lines.end());
+    settle_phase.lines.insert_range(settle_phase.lines.begin(), ending.lines);
     ending.lines.clear();
     steps.back().end = settle_phase.first;
   }

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "core/base/has_element.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/scenario/expression/expression.hpp"
 
@@ -18,11 +18,9 @@ namespace {
 std::string call_text(const Expression& metric) {
   std::string text = metric.text + "(";
   for (const Expression& child : metric.children) text += call_text(child);
-  for (const Argument& argument : metric.arguments) {
-    text += &argument == metric.arguments.data() ? "" : ",";
-    for (const std::string& word : argument.words) text += word;
-  }
-  return text + ")";
+  std::vector<std::string> arguments;
+  for (const Argument& argument : metric.arguments) arguments.push_back(joined(argument.words, ""));
+  return text + joined(arguments, ",") + ")";
 }
 
 // In seconds for a duration. Returns NaN unless the expression is a number.
@@ -65,7 +63,7 @@ std::vector<ChartBound> bounds_of(const RunData& run, const DataLine& line, Shap
   for (const std::string& expression : expressions_of(run)) conditions.push_back(expression);
   const auto add = [&](double value, const std::string& label) {
     const auto is_known = [&](const ChartBound& other) { return other.value == value; };
-    if (value > 0 && std::none_of(bounds.begin(), bounds.end(), is_known)) bounds.push_back({value, label});
+    if (value > 0 && std::ranges::none_of(bounds, is_known)) bounds.push_back({value, label});
   };
   const char* const unit = line.is_time ? "s" : "";
   for (const std::string& condition : conditions) {
@@ -77,7 +75,7 @@ std::vector<ChartBound> bounds_of(const RunData& run, const DataLine& line, Shap
     const bool is_threshold = !parsed->comparison.left.condition.empty();
     const Comparison& test = is_threshold ? parsed->comparison.left.condition.front() : parsed->comparison;
     const bool is_extreme =
-        test.left.kind == Expression::Kind::function && has_element(std::array{"max", "min"}, test.left.text);
+        test.left.kind == Expression::Kind::function && std::ranges::contains(std::array{"max", "min"}, test.left.text);
     const std::optional<std::string> statistic =
         statistic_of(call_text(is_extreme ? test.left.children.front() : test.left),
                      is_threshold || is_extreme || parsed->scope.kind == TimeScope::Kind::always, line, shape);

@@ -7,7 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/present/plot/chart/chart_lines.hpp"
 #include "sim/present/plot/chart/column_figures.hpp"
@@ -85,18 +84,18 @@ void limit_clients(PlotRow& row, Chart& chart) {
   leave_out(kMaxSharedLines, ranked.size(), is_progress ? "the lowest " : "the highest ",
             row.by_partition ? "partitions" : "clients", row.by_partition ? nullptr : "--client", chart);
   ranked.resize(std::min(ranked.size(), kMaxSharedLines));
-  std::erase_if(row.lines, [&](const DataLine& line) { return !has_element(ranked, line.client); });
+  std::erase_if(row.lines, [&](const DataLine& line) { return !std::ranges::contains(ranked, line.client); });
 }
 
 // Returns a copy of the run for each client, if all rows have the same few clients.
 std::vector<RunData> split_by_client(std::vector<PlotRow>& rows, const RunData& run, std::size_t limit) {
   std::vector<std::string> clients;
   for (const DataLine& line : rows.front().lines)
-    if (!has_element(clients, line.client) && clients.size() <= limit) clients.push_back(line.client);
+    if (!std::ranges::contains(clients, line.client) && clients.size() <= limit) clients.push_back(line.client);
   if (clients.size() < 2 || clients.size() > limit) return {};
   for (const PlotRow& row : rows)
     for (const DataLine& line : row.lines)
-      if (!has_element(clients, line.client) || !has_several_clients(row) || row.by_partition) return {};
+      if (!std::ranges::contains(clients, line.client) || !has_several_clients(row) || row.by_partition) return {};
   std::vector<RunData> columns(clients.size(), run);
   for (std::size_t i = 0; i < clients.size(); ++i) {
     const std::string words = run.label_of(clients[i]);
@@ -179,7 +178,7 @@ class NameColours {
     if (const auto own = in_row_.find(name); own != in_row_.end()) return own->second;
     std::size_t number = numbers_.try_emplace(name, numbers_.size()).first->second;
     const auto is_taken = [&](const auto& other) { return other.second == palette_colour(number); };
-    while (in_row_.size() < kNameColours.size() && std::any_of(in_row_.begin(), in_row_.end(), is_taken)) ++number;
+    while (in_row_.size() < kNameColours.size() && std::ranges::any_of(in_row_, is_taken)) ++number;
     return in_row_[name] = palette_colour(number);
   }
 
@@ -238,7 +237,7 @@ bool is_stated_by_a_line(const FigureValue& value, const Chart& chart) {
 std::vector<PlotRow> default_rows(const std::vector<RunData>& runs, const SlideOptions& options) {
   std::vector<PlotRow> rows;
   const auto add = [&](const std::vector<PlotRow>& found) {
-    rows.insert(rows.end(), found.begin(), found.end());
+    rows.append_range(found);
     return !found.empty();
   };
   const auto add_plot = [&](std::string_view plot) { return add(rows_of(plot, runs, options)); };
@@ -255,8 +254,8 @@ std::vector<PlotRow> default_rows(const std::vector<RunData>& runs, const SlideO
     };
     const auto is_empty = [](const DataLine& line) { return !line.flow->is_group && highest(line.points) < 3; };
     for (const PlotRow& row : rows_of("lag", runs, options)) {
-      if (!is_real && std::none_of(row.lines.begin(), row.lines.end(), waits) && add_plot(kProblemsPlot)) continue;
-      if (rows.empty() || !std::all_of(row.lines.begin(), row.lines.end(), is_empty)) rows.push_back(row);
+      if (!is_real && std::ranges::none_of(row.lines, waits) && add_plot(kProblemsPlot)) continue;
+      if (rows.empty() || !std::ranges::all_of(row.lines, is_empty)) rows.push_back(row);
     }
     if (is_real && !add_plot(kRealProblemsPlot) && has_lines) add_plot("committed_lag");
   } else {
@@ -270,8 +269,7 @@ std::vector<PlotRow> default_rows(const std::vector<RunData>& runs, const SlideO
 }
 
 bool can_share_panels(const std::vector<PlotRow>& rows) {
-  return std::none_of(rows.begin(), rows.end(),
-                      [](const PlotRow& row) { return chart_builder::has_details(row, false); });
+  return std::ranges::none_of(rows, [](const PlotRow& row) { return chart_builder::has_details(row, false); });
 }
 
 Arrangement arrange(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options) {
@@ -286,8 +284,7 @@ Arrangement arrange(std::vector<PlotRow> rows, const std::vector<RunData>& runs,
   const bool wants_columns = options.layout == Layout::columns;
   if (options.layout == Layout::overlay) return arrangement;
   if (runs.size() == 1) {
-    const bool needs_columns =
-        std::any_of(plots.begin(), plots.end(), [](const auto& row) { return has_details(row, true); });
+    const bool needs_columns = std::ranges::any_of(plots, [](const auto& row) { return has_details(row, true); });
     if (!wants_columns && !needs_columns) return arrangement;
     if (std::vector<RunData> columns = split_by_client(plots, runs.front(), kMaxChartColumns - (wants_columns ? 0 : 1));
         !columns.empty())
@@ -361,7 +358,7 @@ std::optional<Chart> chart_of_plot(const std::vector<RunData>& runs, const Slide
   for (const std::string& name : options.plots) {
     const std::vector<PlotRow> found = rows_of(name, runs, options);
     if (found.empty()) return std::nullopt;
-    rows.insert(rows.end(), found.begin(), found.end());
+    rows.append_range(found);
   }
   if (rows.empty()) return std::nullopt;
   return chart_of(arrange(std::move(rows), runs, options), runs, options);

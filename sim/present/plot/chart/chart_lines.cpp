@@ -7,7 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/chart/bounds.hpp"
 #include "sim/present/plot/chart/line_shapes.hpp"
@@ -51,7 +50,7 @@ Points labelled_peaks(const Points& line, std::size_t limit) {
 void label_failed_sends(const RunData& run, const FlowData& flow, ChartLine& drawn) {
   constexpr double kSampling = 0.25;  // seconds
   const auto has_failed = [](const FlowData::Outcome& outcome) { return outcome.kind == "failed"; };
-  if (std::none_of(flow.outcomes.begin(), flow.outcomes.end(), has_failed)) return;
+  if (std::ranges::none_of(flow.outcomes, has_failed)) return;
   const double top = highest(drawn.points);
   for (std::size_t i = 1; i < drawn.points.size(); ++i) {
     const Curve::Point from = drawn.points[i - 1], to = drawn.points[i];
@@ -97,8 +96,8 @@ class PanelBuilder {
     separate_equal_lines();
     add_bounds();
     // The lag can be a narrow peak within the pale area of the producer.
-    std::stable_partition(panel_.lines.begin(), panel_.lines.end(),
-                          [](const ChartLine& line) { return line.colour == Palette::pale_orange; });
+    std::ranges::stable_partition(panel_.lines,
+                                  [](const ChartLine& line) { return line.colour == Palette::pale_orange; });
     return std::move(panel_);
   }
 
@@ -140,7 +139,7 @@ class PanelBuilder {
                (coincides(lines[i].points, other.points, by_ratio) ||
                 coincides(other.points, lines[i].points, by_ratio));
       };
-      const auto equal = std::count_if(lines.begin(), lines.end(), hides);
+      const auto equal = std::ranges::count_if(lines, hides);
       const auto behind = static_cast<std::size_t>(std::count_if(lines.data(), &lines[i], hides));
       if (equal == 2 && behind == 0) panel_.lines[i].style = widest;
       if (equal > 2) panel_.lines[i].style = kLayers[std::min(behind, kLayers.size() - 1)];
@@ -157,7 +156,7 @@ class PanelBuilder {
       names.insert(line.owner);
       for (const ChartBound& bound : bounds_of(*line.run, *line.data, row_.shape)) {
         if (!owners.contains(bound.value) && panel_.bounds.size() < kMaxBounds) panel_.bounds.push_back(bound);
-        if (!has_element(owners[bound.value], line.owner)) owners[bound.value].push_back(line.owner);
+        if (!std::ranges::contains(owners[bound.value], line.owner)) owners[bound.value].push_back(line.owner);
       }
     }
     for (ChartBound& bound : panel_.bounds)
@@ -166,8 +165,8 @@ class PanelBuilder {
   }
 
   void add_band(ChartBand band, const std::vector<Mark>& times) {
-    const auto known = std::find_if(panel_.bands.begin(), panel_.bands.end(),
-                                    [&](const ChartBand& other) { return other.label == band.label; });
+    const auto known =
+        std::ranges::find_if(panel_.bands, [&](const ChartBand& other) { return other.label == band.label; });
     for (const Mark& time : times)
       if (time.end > x_.low && time.begin < x_.high)
         (known != panel_.bands.end() ? *known : band)
@@ -332,7 +331,7 @@ double limit_bursts(std::vector<ChartPanel>& panels, double high) {
       std::vector<double> rates;
       for (const Curve::Point& point : line.points)
         if (point.y > 0) rates.push_back(point.y);
-      std::sort(rates.begin(), rates.end());
+      std::ranges::sort(rates);
       if (!rates.empty()) typical = std::max(typical, rates[rates.size() * 3 / 4]);
     }
   high = std::min(high, 2.5 * typical);

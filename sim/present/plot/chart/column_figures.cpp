@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/present/files/figure_lines.hpp"
 #include "sim/record/result/symptom_kind.hpp"
@@ -34,14 +33,14 @@ struct ColumnFigure {
   bool differs = false;
   bool is_sum = false;  // of several clients
 
-  std::int64_t largest() const { return *std::max_element(amounts.begin(), amounts.end()); }
+  std::int64_t largest() const { return *std::ranges::max_element(amounts); }
   bool harms_records() const { return row_of(figure).harm < Harm::wait; }
 };
 
 // The column of one group has the lost or failed records of the producers only if the group was to receive some.
 bool belongs_to_column(const FigureValue& value, const RunData& column) {
   if (column.own_client.empty() || value.client.empty() || matches_client(value.client, column.own_client)) return true;
-  if (has_element(column.other_clients, without_instance(value.client))) return false;
+  if (std::ranges::contains(column.other_clients, without_instance(value.client))) return false;
   for (const FlowData& flow : column.flows)
     for (const FlowData::Outcome& outcome : flow.outcomes)
       if (flow.is_group && flow.name == column.own_client && outcome.never_arrives() &&
@@ -155,9 +154,8 @@ std::string figure_text(const ColumnFigure& of, std::int64_t amount) {
 }
 
 bool reads_the_same(const ColumnFigure& of) {
-  return std::all_of(of.amounts.begin(), of.amounts.end(), [&](std::int64_t amount) {
-    return figure_text(of, amount) == figure_text(of, of.amounts.front());
-  });
+  return std::ranges::all_of(
+      of.amounts, [&](std::int64_t amount) { return figure_text(of, amount) == figure_text(of, of.amounts.front()); });
 }
 
 // Red is harm to records. Only the first figure has green for its best columns, so that one ranking shows. A short wait
@@ -189,10 +187,9 @@ bool answers_for_a_loss(const RunData& run) {
     return mark.fault && !mark.hosts.empty() && mark.hosts.front().starts_with("broker ");
   };
   const auto is_zero_loss = [](const FigureValue& value) { return value.figure == Figure::lost && value.amount == 0; };
-  return std::any_of(run.marks.begin(), run.marks.end(), hits_broker) &&
-         std::any_of(run.figures.begin(), run.figures.end(), is_zero_loss) &&
-         std::none_of(run.figures.begin(), run.figures.end(),
-                      [](const FigureValue& value) { return value.figure == Figure::lost && value.amount > 0; });
+  return std::ranges::any_of(run.marks, hits_broker) && std::ranges::any_of(run.figures, is_zero_loss) &&
+         std::ranges::none_of(
+             run.figures, [](const FigureValue& value) { return value.figure == Figure::lost && value.amount > 0; });
 }
 
 }  // namespace
@@ -201,7 +198,7 @@ void add_figures(std::span<const RunData> runs, const SlideOptions& options, Cha
   if (options.from || options.to) return;  // the figures are those of whole runs
   const std::vector<ColumnFigure> figures = chosen_figures(runs, options, chart.columns.size() > 1);
   // Figures that are equal in all columns would suggest that the columns do not differ.
-  const bool has_columns = chart.columns.size() > 1 && !std::all_of(figures.begin(), figures.end(), reads_the_same);
+  const bool has_columns = chart.columns.size() > 1 && !std::ranges::all_of(figures, reads_the_same);
   for (const ColumnFigure& figure : figures) {
     // Several runs need a caption each, so repeated work gets them only if it is the worst harm.
     if (!has_columns && runs.size() > 1 && &figure != figures.data() && row_of(figure.figure).harm > Harm::wrong_data)
@@ -221,7 +218,7 @@ void add_figures(std::span<const RunData> runs, const SlideOptions& options, Cha
       }
     }
   }
-  if (figures.empty() && std::all_of(runs.begin(), runs.end(), answers_for_a_loss))
+  if (figures.empty() && std::ranges::all_of(runs, answers_for_a_loss))
     chart.captions.push_back({"0 lost", Hue::recovery, {.figure = Figure::lost}});
 }
 

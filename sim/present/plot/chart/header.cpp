@@ -7,7 +7,8 @@
 #include <set>
 #include <utility>
 
-#include "core/base/has_element.hpp"
+#include <fmt/format.h>
+
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/plot_table.hpp"
@@ -77,8 +78,7 @@ std::string replica_role(const RunData& run, const Mark& mark) {
 
 // Overlapping periods of one label become one bar. Call join_bars() afterwards.
 void add_bar(HeaderItem item, const TimeBar& bar, std::vector<HeaderItem>& items) {
-  const auto known =
-      std::find_if(items.begin(), items.end(), [&](const HeaderItem& other) { return other.label == item.label; });
+  const auto known = std::ranges::find_if(items, [&](const HeaderItem& other) { return other.label == item.label; });
   (known != items.end() ? *known : items.emplace_back(std::move(item))).bars.push_back(bar);
 }
 
@@ -100,7 +100,7 @@ void join_bars(std::vector<HeaderItem>& items, const Axis& x) {
 
 // The end of a fault's bar already shows the entry that ends it.
 bool only_ends_a_fault(const Mark& mark, const std::multiset<double>& fault_ends) {
-  return has_element(std::array{"heal", "release", "start", "thaw", "undo"}, mark.verb) &&
+  return std::ranges::contains(std::array{"heal", "release", "start", "thaw", "undo"}, mark.verb) &&
          fault_ends.lower_bound(mark.begin - kSameInstant) != fault_ends.upper_bound(mark.begin + kSameInstant);
 }
 
@@ -110,7 +110,7 @@ bool is_told_by_halt(const RunData& run, const Mark& mark, const Axis& x) {
     return halt.verb == "halt" && halt.hosts == mark.hosts && halt.label.ends_with("full disk") &&
            std::abs(halt.begin - mark.begin) <= (x.high - x.low) / 100;
   };
-  return mark.verb == "fill_disk" && std::any_of(run.marks.begin(), run.marks.end(), tells_it);
+  return mark.verb == "fill_disk" && std::ranges::any_of(run.marks, tells_it);
 }
 
 bool affects_only_other_clients(const RunData& run, const Mark& mark) {
@@ -130,9 +130,9 @@ HeaderItem entry_item(const RunData& run, const Mark& mark, bool lasts, std::siz
     if (name == std::string::npos) continue;
     if (machines > kFewBars)
       text->replace(0, name + host.size(),
-                    host.starts_with("broker ")           ? "a broker"
-                    : host.find('/') != std::string::npos ? "an instance of " + without_instance(host)
-                                                          : host);
+                    host.starts_with("broker ") ? "a broker"
+                    : host.contains('/')        ? "an instance of " + without_instance(host)
+                                                : host);
     else if (text == &item.label && run.marks.size() <= kFewBars)
       text->insert(name + host.size(), replica_role(run, mark));
   }
@@ -153,8 +153,8 @@ void add_entries(const RunData& run, const Axis& x, std::vector<HeaderItem>& ite
         continue;
       // An entry that is never undone lasts only if it is a fault, and damage to data takes no time.
       const bool ends = mark.end < run.last;
-      const bool lasts =
-          mark.end > mark.begin && (ends || (mark.fault && !has_element(std::array{"damage", "lose_data"}, mark.verb)));
+      const bool lasts = mark.end > mark.begin &&
+                         (ends || (mark.fault && !std::ranges::contains(std::array{"damage", "lose_data"}, mark.verb)));
       HeaderItem item = entry_item(run, mark, lasts, machines[mark.verb].size());
       if (lasts && ends && mark.end > x.high) item.label += " until " + short_seconds(mark.end);
       add_bar(std::move(item), {mark.begin, lasts ? mark.end : mark.begin, lasts && !ends, Palette::mid_grey}, items);
@@ -174,7 +174,7 @@ bool needs_traffic_end(const RunData& run, const Axis& x) {
 // A producer that starts late changes the load without a timeline entry.
 void add_late_producers(const RunData& run, const Axis& x, std::vector<HeaderItem>& items) {
   const auto is_producer = [](const FlowData& flow) { return !flow.is_group; };
-  if (std::count_if(run.flows.begin(), run.flows.end(), is_producer) < 2) return;
+  if (std::ranges::count_if(run.flows, is_producer) < 2) return;
   for (const FlowData& flow : run.flows) {
     if (flow.is_group || flow.latency.size() < kSteadyRows) continue;
     if (const double start = flow.latency.front()[FlowData::from]; start > (x.high - x.low) / 10)
@@ -186,7 +186,7 @@ bool have_same_bars(const HeaderItem& a, const HeaderItem& b, const Axis& x) {
   const auto is_near = [&](const TimeBar& bar, const TimeBar& other) {
     return std::abs(bar.begin - other.begin) + std::abs(bar.end - other.end) <= (x.high - x.low) / 100;
   };
-  return std::equal(a.bars.begin(), a.bars.end(), b.bars.begin(), b.bars.end(), is_near);
+  return std::ranges::equal(a.bars, b.bars, is_near);
 }
 
 // Brokers that have the same failure at the same time share a bar.
@@ -247,14 +247,13 @@ std::vector<HeaderItem> fault_items(const RunData& run, const Axis& x, bool with
 // A group also waits for its producers, so the choice of a client hides only the others of its kind. Returns the
 // number of drawn clients of this kind, or 0 if this one is hidden.
 std::size_t drawn_peers(const RunData& run, const std::string& client, const SlideOptions& options) {
-  const auto own =
-      std::find_if(run.flows.begin(), run.flows.end(), [&](const FlowData& flow) { return flow.name == client; });
+  const auto own = std::ranges::find_if(run.flows, [&](const FlowData& flow) { return flow.name == client; });
   if (own == run.flows.end()) return 1;
   const auto is_drawn = [&](const FlowData& flow) {
     return flow.is_group == own->is_group && options.includes_instance_of(flow.name) &&
-           !has_element(run.other_clients, flow.name);
+           !std::ranges::contains(run.other_clients, flow.name);
   };
-  const auto peers = static_cast<std::size_t>(std::count_if(run.flows.begin(), run.flows.end(), is_drawn));
+  const auto peers = static_cast<std::size_t>(std::ranges::count_if(run.flows, is_drawn));
   return peers == 0 ? 1 : is_drawn(*own) ? peers : 0;
 }
 
@@ -276,7 +275,7 @@ void close_short_gaps(const RunData& run, const Axis& x, HeaderItem& item) {
       return mark.begin > item.bars.back().begin + kSameInstant && mark.begin <= bar.end;
     };
     if (!item.bars.empty() && bar.begin < bar.end && bar.begin - item.bars.back().end < (x.high - x.low) / 10 &&
-        std::none_of(run.marks.begin(), run.marks.end(), separates)) {
+        std::ranges::none_of(run.marks, separates)) {
       bar.begin = item.bars.back().begin;
       item.bars.pop_back();
     }
@@ -293,7 +292,7 @@ std::vector<JsonValue> drawn_problems(const RunData& run, bool only_producers) {
   std::vector<JsonValue> problems = run.result["problems"].elements();
   std::erase_if(problems, [](const JsonValue& problem) { return problem["in_summary"].text() != "true"; });
   const auto of_group = [&](const JsonValue& problem) { return is_of_a_group(run, problem); };
-  if (only_producers && !std::all_of(problems.begin(), problems.end(), of_group)) std::erase_if(problems, of_group);
+  if (only_producers && !std::ranges::all_of(problems, of_group)) std::erase_if(problems, of_group);
   return problems;
 }
 
@@ -372,7 +371,7 @@ std::vector<HeaderItem> shared_items(const std::vector<std::vector<HeaderItem>>&
         }
       std::vector<std::string> others;
       for (const RunData& run : runs)
-        if (!has_element(names, name_of(runs, run))) others.push_back(name_of(runs, run));
+        if (!std::ranges::contains(names, name_of(runs, run))) others.push_back(name_of(runs, run));
       if (!others.empty())
         item.label += names.size() > 2 && others.size() < names.size() ? " (except " + joined(others) + ")"
                                                                        : " (" + joined(names) + ")";
@@ -391,7 +390,7 @@ std::vector<ChartColumn> headers_of(std::span<const RunData> runs, bool is_share
   using namespace chart_header;
   std::vector<std::vector<HeaderItem>> faults, causes;
   const bool with_traffic_end =
-      std::any_of(runs.begin(), runs.end(), [&](const RunData& run) { return needs_traffic_end(run, x); });
+      std::ranges::any_of(runs, [&](const RunData& run) { return needs_traffic_end(run, x); });
   for (const RunData& run : runs) {
     for (HeaderItem& item : faults.emplace_back(fault_items(run, x, with_traffic_end)))
       if (item.bars.size() > kFewBars) item.label += " (" + std::to_string(item.bars.size()) + " times)";
@@ -419,16 +418,15 @@ std::string faults_in_words(std::span<const RunData> runs) {
   std::size_t count = 0;
   for (const Mark& mark : runs.front().marks) {
     const auto has_it = [&](const RunData& run) {
-      return std::any_of(run.marks.begin(), run.marks.end(),
-                         [&](const Mark& other) { return other.label == mark.label; });
+      return std::ranges::any_of(run.marks, [&](const Mark& other) { return other.label == mark.label; });
     };
-    const bool matters = mark.fault || mark.verb == "rate" || mark.verb.find("partitions") != std::string::npos;
-    if (!matters || !std::all_of(runs.begin(), runs.end(), has_it) || ++count > kFewBars) continue;
+    const bool matters = mark.fault || mark.verb == "rate" || mark.verb.contains("partitions");
+    if (!matters || !std::ranges::all_of(runs, has_it) || ++count > kFewBars) continue;
     const bool ends = mark.begin < mark.end && mark.end < runs.front().last;
     text += (text.empty() ? "At " : "; at ") + short_seconds(mark.begin) + ", " + mark.label +
             (ends ? " for " + short_seconds(mark.end - mark.begin) : "");
   }
-  return count > kFewBars ? text + "; and " + std::to_string(count - kFewBars) + " more" : text;
+  return count > kFewBars ? fmt::format("{}; and {} more", text, count - kFewBars) : text;
 }
 
 std::string causes_in_words(std::span<const RunData> runs, const SlideOptions& options, bool only_producers) {

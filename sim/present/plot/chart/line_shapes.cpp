@@ -46,7 +46,7 @@ Points smoothed_rates(const Points& rates) {
   for (std::size_t i = 1; i < rates.size(); ++i)
     if (rates[i].y > 0) records.push_back(rates[i].y * (rates[i].x - rates[i - 1].x));
   if (records.empty()) return rates;
-  std::sort(records.begin(), records.end());
+  std::ranges::sort(records);
   const double typical = records[records.size() / 2];
   const std::size_t samples = typical < kRecords / 4 ? 10 : typical < kRecords ? 5 : 1;
   Points averages;
@@ -91,8 +91,7 @@ Points without_jitter(const Points& line, const Axis& x) {
 }
 
 double height_at(const Points& line, double x) {
-  const auto after =
-      std::partition_point(line.begin(), line.end(), [&](const Curve::Point& point) { return point.x < x; });
+  const auto after = std::ranges::partition_point(line, [&](const Curve::Point& point) { return point.x < x; });
   if (after == line.end() || after == line.begin()) return std::nan("");
   const Curve::Point& before = *std::prev(after);
   return std::lerp(before.y, after->y, (x - before.x) / (after->x - before.x));

@@ -71,7 +71,7 @@ PlotRow row_of_kind(bool of_groups, const std::vector<RunData>& runs, const Slid
       if (of_groups) leave_out_start_up(runs[r], distribution);
       const std::string name = without_instance(distribution.client);
       LatencyDistribution& sum = clients.try_emplace(name, LatencyDistribution{name, distribution.step}).first->second;
-      sum.buckets.insert(sum.buckets.end(), distribution.buckets.begin(), distribution.buckets.end());
+      sum.buckets.append_range(distribution.buckets);
     }
     for (const auto& [name, distribution] : clients)
       row.lines.emplace_back(curve_of(runs[r], distribution, options)).run = r;

@@ -44,7 +44,7 @@ bool is_beside_lag(const ChartLine& line, const ChartPanel& content) {
   const auto is_lag = [](const ChartLine& other) {
     return other.style == LineStyle::area && other.colour == Hue::in_log;
   };
-  return !is_lag(line) && std::any_of(content.lines.begin(), content.lines.end(), is_lag);
+  return !is_lag(line) && std::ranges::any_of(content.lines, is_lag);
 }
 
 // `em` is in the unit of the horizontal axis.
@@ -62,7 +62,7 @@ void draw_line(const ChartLine& line, bool is_secondary, double em, Panel& panel
   }
   if (line.style == LineStyle::area) {
     Area& area = panel.areas.emplace_back(Area{line.colour, {{line.points.front().x, 0}}});
-    area.corners.insert(area.corners.end(), line.points.begin(), line.points.end());
+    area.corners.append_range(line.points);
     area.corners.push_back({line.points.back().x, 0});
   }
   // The outline of an area shows a peak without width, and the part that another area hides.
@@ -152,9 +152,8 @@ void draw_panel(const ChartPanel& content, const std::vector<double>& verticals,
   LabelPlacer placer{panel, x, y, width, lines};
   add_line_labels(content, placer, panel);
   for (const ChartBand& band : content.bands) {
-    const TimeBar& widest =
-        *std::max_element(band.periods.begin(), band.periods.end(),
-                          [](const auto& a, const auto& b) { return a.end - a.begin < b.end - b.begin; });
+    const TimeBar& widest = *std::ranges::max_element(
+        band.periods, [](const auto& a, const auto& b) { return a.end - a.begin < b.end - b.begin; });
     Points anchors;
     for (const double at : {(widest.begin + widest.end) / 2, widest.begin, widest.end})
       for (const double share : {0.85, 0.6, 0.35}) anchors.push_back({at, at_share(share * band.height)});
@@ -207,7 +206,7 @@ Slide frame_of(const Chart& chart, Slide slide, const LeadingRow& leading, std::
   slide.panels = figure_strips(columns, width);
   for (const std::vector<Panel>* row :
        {leading.has_time_axis ? &header : &first, leading.has_time_axis ? &first : &header, &std::as_const(plots)})
-    slide.panels.insert(slide.panels.end(), row->begin(), row->end());
+    slide.panels.append_range(*row);
   return slide;
 }
 
@@ -262,7 +261,7 @@ void add_band(const Points& lower, const Points& upper, const Area& style, Panel
   for (std::size_t low = 0, up = 0; low < lower.size(); ++low, ++up) {
     Area area = style;
     for (; low < lower.size() && !std::isnan(lower[low].y); ++low) area.corners.push_back(lower[low]);
-    std::reverse(area.corners.begin(), area.corners.end());
+    std::ranges::reverse(area.corners);
     for (; up < upper.size() && !std::isnan(upper[up].y); ++up) area.corners.push_back(upper[up]);
     if (area.corners.size() > 2) panel.areas.push_back(std::move(area));
   }

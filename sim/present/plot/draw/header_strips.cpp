@@ -138,7 +138,7 @@ class RowPacker {
     for (const std::string& line : lines) length = std::max(length, text_width(line));
     for (std::size_t number = 0; number < max_rows; ++number) {
       HeaderRow& row = number < rows.size() ? rows[number] : rows.emplace_back();
-      if (!std::all_of(bars.begin(), bars.end(), [&](const Extent& bar) { return is_free(bar, row.taken); })) continue;
+      if (!std::ranges::all_of(bars, [&](const Extent& bar) { return is_free(bar, row.taken); })) continue;
       // Each of a few bars has the label. Many bars, and those of variants, share that of the first one.
       const bool labels_each = bars.size() <= kMaxLabelledBars && item.bars.back().level == 0;
       std::vector<Extent> labels;
@@ -150,12 +150,11 @@ class RowPacker {
       }
       if (!fits) continue;
       for (const Extent& label : labels) row.labels.push_back({label.left, lines, item.colour});
-      for (const std::vector<Extent>* own : {&labels, &bars})
-        row.taken.insert(row.taken.end(), own->begin(), own->end());
+      for (const std::vector<Extent>* own : {&labels, &bars}) row.taken.append_range(*own);
       std::vector<TimeBar> added = item.bars;
       separate(row.bars, added);
       separate(added, row.bars);
-      row.bars.insert(row.bars.end(), added.begin(), added.end());
+      row.bars.append_range(added);
       return true;
     }
     return false;
@@ -278,8 +277,7 @@ std::vector<double> header_times(const ChartColumn& column, const Axis& x, doubl
       for (const TimeBar& bar : item.bars) {
         const double time = bar.*edge;
         const auto is_near = [&](double other) { return std::abs(other - time) < 2 * (x.high - x.low) / width; };
-        if (time > x.low && time < x.high && more.size() <= max_times &&
-            std::none_of(more.begin(), more.end(), is_near))
+        if (time > x.low && time < x.high && more.size() <= max_times && std::ranges::none_of(more, is_near))
           more.push_back(time);
       }
     if (more.size() <= max_times) times = std::move(more);
@@ -288,7 +286,7 @@ std::vector<double> header_times(const ChartColumn& column, const Axis& x, doubl
   add(column.faults, &TimeBar::end);
   // The causes of variants that share a panel end at many different times.
   const auto differs = [](const HeaderItem& cause) { return cause.bars.back().level > 0; };
-  if (std::none_of(column.causes.begin(), column.causes.end(), differs)) add(column.causes, &TimeBar::end);
+  if (std::ranges::none_of(column.causes, differs)) add(column.causes, &TimeBar::end);
   return times;
 }
 

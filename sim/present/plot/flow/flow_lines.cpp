@@ -47,7 +47,7 @@ Points age_line(const FlowData& flow, double first, double last) {
       const Points after = part_of_line(line, period.end, last);
       if (rest.empty() && after.empty()) continue;
       rest.push_back({std::max(first, period.begin), std::nan("")});
-      rest.insert(rest.end(), after.begin(), after.end());
+      rest.append_range(after);
       if (period.begin < last && first < period.end) line = std::move(rest);
     }
   }

@@ -38,8 +38,7 @@ std::vector<Panel> pause_panels(std::span<const RunData> columns, const SlideOpt
   // Several columns have their figures above them.
   if (columns.size() == 1) panels.front().caption += ", up to " + short_seconds(number_of(charts.front()["longest_s"]));
   const auto is_name = [&](const TextLabel& label) { return label.x < scale.x.low; };
-  if (std::none_of(panels.front().labels.begin(), panels.front().labels.end(), is_name))
-    panels.front().y_label = "partitions";
+  if (std::ranges::none_of(panels.front().labels, is_name)) panels.front().y_label = "partitions";
   panels.front().legend = std::move(legend);
   return panels;
 }

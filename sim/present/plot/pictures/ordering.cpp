@@ -1,6 +1,7 @@
 // The plot `ordering`: a column of single records for each run, or for each producer and group of a single run.
 #include <algorithm>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/present/plot/chart/header.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/pictures/order_panel.hpp"
@@ -13,14 +14,14 @@ constexpr std::size_t kMaxOrderRuns = 4, kMaxOrderClients = 3;
 
 // It names only the clients that tell the excerpt from the others.
 std::string clients_of(const RunData& run, const JsonValue& excerpt, const std::vector<JsonValue>& excerpts) {
-  std::string text;
+  std::vector<std::string> clients;
   for (const char* kind : {"producer", "group"}) {
     const std::string name = excerpt[kind].string(), label = run.label_of(name);
     const auto differs = [&](const JsonValue& other) { return other[kind].string() != name; };
-    if (!name.empty() && std::any_of(excerpts.begin(), excerpts.end(), differs))
-      text += (text.empty() ? "" : ", ") + (label != name ? label : kind + (" " + name));
+    if (!name.empty() && std::ranges::any_of(excerpts, differs))
+      clients.push_back(label != name ? label : kind + (" " + name));
   }
-  return text;
+  return joined(clients, ", ");
 }
 
 }  // namespace
@@ -33,7 +34,7 @@ std::optional<Slide> ordering_slide(const std::vector<RunData>& runs, const Slid
     const std::vector<JsonValue>& own = of_runs.emplace_back(order_excerpts(run, options));
     harm.push_back(own.empty() ? -1 : number_of(own.front()["harm"]));
   }
-  if (*std::max_element(harm.begin(), harm.end()) < 0) return std::nullopt;
+  if (*std::ranges::max_element(harm) < 0) return std::nullopt;
   leave_out(kMaxOrderRuns, runs.size(), "the worst ", "runs", "--variant", chart);
   std::vector<JsonValue> excerpts;
   for (const std::size_t r : worst_indices(harm, kMaxOrderRuns)) {

@@ -40,7 +40,7 @@ std::vector<Block> worst_blocks(const std::vector<RunData>& runs, const SlideOpt
     Block& block = shown.emplace_back(blocks[i]);
     if (runs.size() > 1) block.titles.push_back(name_of(runs, runs[block.run]));
     if (runs.size() == 1 || has_groups) block.titles.push_back(runs[block.run].label_of(block.chart["group"].string()));
-    if (const std::string note = block.chart["note"].string(); chart.remark.find(note) == std::string::npos)
+    if (const std::string note = block.chart["note"].string(); !chart.remark.contains(note))
       chart.remark += (chart.remark.empty() ? "" : "; ") + note;
   }
   leave_out(shown.size(), blocks.size(), "the worst ", has_groups ? "groups" : "runs",
@@ -138,7 +138,7 @@ std::optional<Slide> ownership_slide(const std::vector<RunData>& runs, const Sli
   const double width = label_width(chart) - kSumWidth + 1.5, em = (x.high - x.low) / width;
   chart.x = {x.low, x.low + label_width(chart) * em, false, {}};
   const std::vector<RunData> drawn =
-      worst_runs(runs, is_drawn, static_cast<std::size_t>(std::count(is_drawn.begin(), is_drawn.end(), 1)));
+      worst_runs(runs, is_drawn, static_cast<std::size_t>(std::ranges::count(is_drawn, 1)));
   // Several runs leave no space for their causes, and their pauses have labels.
   std::vector<ChartColumn> header = headers_of(drawn, true, x, options);
   if (drawn.size() > 1) header.front().causes.clear();

@@ -101,8 +101,7 @@ std::vector<JsonValue> pause_charts(const RunData& run, const SlideOptions& opti
   std::vector<JsonValue> charts = run.pictures["pauses"].elements();
   std::erase_if(charts, [&](const JsonValue& chart) {
     const std::string group = chart["group"].string();
-    return !options.includes_instance_of(group) ||
-           std::find(run.other_clients.begin(), run.other_clients.end(), group) != run.other_clients.end();
+    return !options.includes_instance_of(group) || std::ranges::contains(run.other_clients, group);
   });
   return charts;
 }

@@ -45,7 +45,7 @@ std::string MetricNames::successor_of_protocol(std::string_view rest) const {
 }
 
 std::string MetricNames::renamed_calls(const std::string& text, bool allows_space) const {
-  if (text.find('(') == std::string::npos) return text;
+  if (!text.contains('(')) return text;
   std::string renamed;
   for (std::string_view rest = text; !rest.empty();) {
     const std::size_t start = rest.find_first_of(kWordStarts);

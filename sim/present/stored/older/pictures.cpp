@@ -24,7 +24,7 @@ OrderExcerpt excerpt_of(const std::string& producer, const JsonValue& places, co
   for (const JsonValue& place : places.elements()) {
     const std::vector<JsonValue> fields = place.elements();
     if (fields.size() < 4 || !(stored_number(fields[0]) < stored_number(fields[1]))) continue;
-    const auto index = std::find(names.begin(), names.end(), fields[2].string()) - names.begin();
+    const auto index = std::ranges::find(names, fields[2].string()) - names.begin();
     if (index == std::ssize(names)) names.push_back(fields[2].string());
     const std::int64_t first = integer_of(stored_number(fields[0])), after = integer_of(stored_number(fields[1]));
     if (first >= after) continue;
@@ -53,8 +53,7 @@ PauseChart chart_of(const std::string& group, const JsonValue& changes, const Js
                     Instant start_up_end) {
   std::vector<PauseRow> rows;
   const auto row_of = [&](const std::string& partition) -> PauseRow& {
-    const auto row =
-        std::find_if(rows.begin(), rows.end(), [&](const PauseRow& known) { return known.partition == partition; });
+    const auto row = std::ranges::find_if(rows, [&](const PauseRow& known) { return known.partition == partition; });
     return row != rows.end() ? *row : rows.emplace_back(PauseRow{partition});
   };
   for (const JsonValue& change : changes.elements())

@@ -15,7 +15,7 @@ std::string type_of_finding(const Json& finding) {
   if (std::string type = text_at(finding, "type"); !type.empty()) return type;
   const std::string id = text_at(finding, "message/id");
   std::string type = id.substr(id.find('.') + 1);
-  std::replace_if(type.begin(), type.end(), [](char next) { return next == '-' || next == '.'; }, '_');
+  std::ranges::replace_if(type, [](char next) { return next == '-' || next == '.'; }, '_');
   return type;
 }
 
@@ -67,7 +67,7 @@ void move_findings_into_problems(Run& run) {
     const auto contains_it = [&](const Json& part) {
       return at(part, "from") <= at(finding, "from") && at(finding, "to") <= at(part, "to");
     };
-    const auto part = std::find_if(parts.begin(), parts.end(), contains_it);
+    const auto part = std::ranges::find_if(parts, contains_it);
     (part == parts.end() ? parts.front() : *part)["occurrences"].push_back({{"type", type_of_finding(finding)},
                                                                            {"client", at(finding, "of")},
                                                                            {"partitions", at(finding, "partitions")},

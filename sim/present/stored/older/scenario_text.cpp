@@ -26,7 +26,7 @@ Node map_with(Field field) {
 bool ends_with_key(const std::string& path, const std::string& key) { return ("." + path).ends_with("." + key); }
 
 MetricNames names_in(const Node& root, const std::string& text, bool is_served) {
-  MetricNames names{.is_served = is_served, .has_consumer_protocol = text.find("group.protocol") != std::string::npos};
+  MetricNames names{.is_served = is_served, .has_consumer_protocol = text.contains("group.protocol")};
   for (const auto& [section, role] :
        {std::pair{"producers", "producer"}, std::pair{"pipelines", "pipeline"}, std::pair{"consumers", "group"}})
     if (const Node* clients = root.find(section))
@@ -83,7 +83,7 @@ bool convert_keys(Node& node, const std::string& parent, const std::string& vari
 }
 
 bool has_member_map(const Node& node) {
-  return std::any_of(node.fields.begin(), node.fields.end(), [](const Field& field) {
+  return std::ranges::any_of(node.fields, [](const Field& field) {
     return (ends_with_key(field.key, "members") && field.value.is_map()) || has_member_map(field.value);
   });
 }

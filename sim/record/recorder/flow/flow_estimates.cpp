@@ -18,7 +18,7 @@ void add_omitted_records(const FlowGrid& grid, const OmittedPeriod& period, cons
   const std::int64_t on_their_way =
       multiply_divide(load.records, latency.mean().count(), (period.end - period.begin).count());
   const Instant end = std::min(period.end, until);
-  const auto first = std::upper_bound(grid.edges.begin(), grid.edges.end(), period.begin) - grid.edges.begin() - 1;
+  const auto first = std::ranges::upper_bound(grid.edges, period.begin) - grid.edges.begin() - 1;
   for (auto i = static_cast<std::size_t>(first); i < client.intervals.size() && grid.edges[i] < end; ++i) {
     FlowInterval& interval = client.intervals[i];
     if (grid.edges[i + 1] <= end) {

@@ -70,9 +70,9 @@ void add_harmed_partitions(const Verdict& verdict, FlowCounts& client) {
     const std::set<TopicPartition>& harmed = mark.figure == Figure::lost     ? client.with_lost
                                              : mark.figure == Figure::failed ? client.with_failed
                                                                              : with_skipped;
-    if (!std::all_of(harmed.begin(), harmed.end(), has_partition)) continue;
+    if (!std::ranges::all_of(harmed, has_partition)) continue;
     mark.partitions = std::ssize(harmed);
-    mark.all_partitions = std::count_if(client.partitions.begin(), client.partitions.end(), has_partition);
+    mark.all_partitions = std::ranges::count_if(client.partitions, has_partition);
   }
 }
 

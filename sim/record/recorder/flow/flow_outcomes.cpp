@@ -55,9 +55,9 @@ std::vector<Instant> cuts_before_faults(const View& view, const FaultSeries& fau
 }
 
 bool has_real_reader(const View& view, TopicPartition tp) {
-  return view.outside() != nullptr &&
-         std::any_of(view.outside()->outlines.begin(), view.outside()->outlines.end(),
-                     [tp](const auto& group) { return group.second.first_offsets.contains(tp); });
+  return view.outside() != nullptr && std::ranges::any_of(view.outside()->outlines, [tp](const auto& group) {
+           return group.second.first_offsets.contains(tp);
+         });
 }
 
 // A producer with an endless rate stops with the traffic, even if it was blocked or down before. Pipelines go on.
@@ -104,7 +104,7 @@ std::vector<FlowRecorder::Reader>& FlowRecorder::add_readers(const World& world,
   const std::string& topic = View{world}.names().topic(tp.topic);
   for (std::size_t group = 0; group < world.scenario().consumers.size(); ++group) {
     const GroupSpec& spec = world.scenario().consumers[group];
-    bool reads = std::find(spec.topics.begin(), spec.topics.end(), topic) != spec.topics.end();
+    bool reads = std::ranges::contains(spec.topics, topic);
     for (const AssignedPartition& assigned : spec.assign)
       reads = reads || (assigned.partition == tp.partition && assigned.topic == topic);
     if (reads) readers.push_back({group});
@@ -235,7 +235,7 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
     Flow& flow = clients_[i].flow;
     add_flow_marks(view, verdict, grid, clients_[i]);
     std::vector<Instant> own_cuts = cuts;
-    for (const FlowMark& mark : flow.marks) own_cuts.insert(own_cuts.end(), mark.edges.begin(), mark.edges.end());
+    for (const FlowMark& mark : flow.marks) own_cuts.append_range(mark.edges);
     const Instant started = flow.is_group ? lag.start_ups().group(i).completed : kNever;
     own_cuts.push_back(started);
     flow.latency = latency_rows(grid, clients_[i], std::move(own_cuts));

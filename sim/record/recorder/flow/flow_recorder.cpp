@@ -94,8 +94,8 @@ void FlowRecorder::poll_returned(const World& world, HostIndex member, const Pol
   for (const PolledRecords& range : returned.records) {
     const Payload* payload = world.history.payload(range.batch->payload);
     std::vector<Reader>& readers = readers_of(world, range.partition);
-    const auto reader = std::partition_point(readers.begin(), readers.end(),
-                                             [group](const Reader& earlier) { return earlier.group < group; });
+    const auto reader =
+        std::ranges::partition_point(readers, [group](const Reader& earlier) { return earlier.group < group; });
     if (payload == nullptr || reader == readers.end() || reader->group != group) continue;
     const HostIndex producer = world.history.producer_of(range.batch->payload).value_or(0);
     IntervalSet& delivered = reader->delivered[producer];

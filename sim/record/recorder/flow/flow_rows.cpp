@@ -60,7 +60,7 @@ std::vector<Instant> flow_periods(const FlowGrid& grid, const FlowCounts& client
 
 std::vector<LatencyRow> latency_rows(const FlowGrid& grid, const FlowCounts& client, std::vector<Instant> cuts) {
   constexpr std::int64_t kEnoughRecords = 30;  // a row with fewer can be three times as long
-  std::sort(cuts.begin(), cuts.end());
+  std::ranges::sort(cuts);
   std::vector<LatencyRow> rows;
   LatencyRow row;
   CoarseHistogram arrived;

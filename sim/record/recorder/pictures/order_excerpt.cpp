@@ -91,8 +91,8 @@ class Window {
     } else if (chosen.empty() && anchor - first_ < size_) {
       chosen = around_record(anchor - first_, harm == Harm::none ? 0 : 1);
     }
-    std::sort(chosen.begin(), chosen.end());
-    chosen.erase(std::unique(chosen.begin(), chosen.end()), chosen.end());
+    std::ranges::sort(chosen);
+    chosen.erase(std::ranges::unique(chosen).begin(), chosen.end());
     name_records(chosen, choice);
     return choice;
   }
@@ -308,7 +308,7 @@ bool arrange_records(const OrderSource& source, const IntervalSet& lost, const I
                 [&](const PlacedCell& placed) { return lost.contains(choice.records[placed.cell.record].number); });
   stable_order(stored, [](const PlacedCell& a, const PlacedCell& b) { return a.cell.partition < b.cell.partition; });
   for (std::size_t i = 0; i < choice.records.size(); ++i)
-    if (std::none_of(stored.begin(), stored.end(), [i](const PlacedCell& placed) { return placed.cell.record == i; })) {
+    if (std::ranges::none_of(stored, [i](const PlacedCell& placed) { return placed.cell.record == i; })) {
       const std::int64_t number = choice.records[i].number;
       stored.push_back({{i, i,
                          lost.contains(number)     ? Mark::lost

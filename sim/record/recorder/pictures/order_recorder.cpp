@@ -188,7 +188,7 @@ void OrderRecorder::poll_returned(const World& world, HostIndex member, const Po
       add(world, range.producer, passage);
       if (keys_can_split_) polled.push_back({range.producer, passage});
     });
-  std::reverse(polled.begin(), polled.end());
+  std::ranges::reverse(polled);
 }
 
 void OrderRecorder::record_finished(const World& world, HostIndex member, TopicPartition tp, Offset offset,
@@ -314,7 +314,7 @@ OrderChoice OrderRecorder::choose(const View& view, HostIndex producer, const Or
   std::vector<std::string> clients;  // the worst instance stands for its client
   std::vector<OrderExcerpt> candidates, excerpts;
   for (const auto& [harm, host] : ranked)
-    if (clients.size() < kMaxProducers && std::count(clients.begin(), clients.end(), client_name(view, host)) == 0) {
+    if (clients.size() < kMaxProducers && !std::ranges::contains(clients, client_name(view, host))) {
       clients.push_back(client_name(view, host));
       add_excerpts(view, verdict, host, candidates);
     }
@@ -325,7 +325,7 @@ OrderChoice OrderRecorder::choose(const View& view, HostIndex producer, const Or
       return worse.group == excerpt.group && excerpt.choice.harm != OrderChoice::Harm::late &&
              harm_of(excerpt)[1] > excerpt.totals.reordered;
     };
-    if (excerpts.size() < kMaxProducers && std::none_of(excerpts.begin(), excerpts.end(), is_covered))
+    if (excerpts.size() < kMaxProducers && std::ranges::none_of(excerpts, is_covered))
       excerpts.push_back(std::move(excerpt));
   }
   return excerpts;

@@ -15,8 +15,7 @@ namespace {
 using core::consumer::JoinStep;
 
 std::vector<JoinStepChange>::const_iterator first_step_from(const MemberHistory& member, Instant at) {
-  return std::partition_point(member.joins.begin(), member.joins.end(),
-                              [at](const JoinStepChange& change) { return change.at < at; });
+  return std::ranges::partition_point(member.joins, [at](const JoinStepChange& change) { return change.at < at; });
 }
 
 // A cooperative member revokes a partition when it gets the assignment of a first round. An eager one does so before it
@@ -45,8 +44,8 @@ Duration revocation_time(const GroupHistory& group, const Takeover& takeover) {
 
 // The first rebalance after `since` that the expiry of a session has started, or kNever.
 Instant next_expiry(const GroupHistory& group, Instant since) {
-  const auto next = std::partition_point(group.rebalances.begin(), group.rebalances.end(),
-                                         [since](const Rebalance& rebalance) { return rebalance.begin < since; });
+  const auto next = std::ranges::partition_point(
+      group.rebalances, [since](const Rebalance& rebalance) { return rebalance.begin < since; });
   return next != group.rebalances.end() && next->reason == GroupStateChanged::Reason::expired ? next->begin : kNever;
 }
 
@@ -55,7 +54,7 @@ bool awaits_removal(const GroupHistory& group, const Takeover& takeover, Duratio
   const auto previous = group.members.find(takeover.previous);
   if (previous == group.members.end()) return false;
   const std::vector<Instant>& removals = previous->second.removals;
-  const auto removal = std::lower_bound(removals.begin(), removals.end(), takeover.since);
+  const auto removal = std::ranges::lower_bound(removals, takeover.since);
   return removal != removals.end() && *removal <= takeover.assigned && *removal - takeover.since >= length / 2;
 }
 
@@ -88,8 +87,8 @@ void add_waits(const GroupHistory& group, bool is_static, Instant now, IdMap<Top
     const auto row = rows.find(takeover.partition);
     if (row == rows.end()) continue;
     std::vector<PauseRow::Period>& pauses = row->second.pauses;
-    const auto pause = std::partition_point(
-        pauses.begin(), pauses.end(), [&](const PauseRow::Period& earlier) { return earlier.begin < takeover.since; });
+    const auto pause = std::ranges::partition_point(
+        pauses, [&](const PauseRow::Period& earlier) { return earlier.begin < takeover.since; });
     const bool is_whole = pause != pauses.end() && pause->begin == takeover.since &&
                           pause->end <= std::min(takeover.first_poll, takeover.lost);
     if (is_whole && !pause->wait)

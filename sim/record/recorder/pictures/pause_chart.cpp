@@ -24,15 +24,15 @@ bool have_same_history(const PauseRow& a, const PauseRow& b) {
   };
   return a.owners.size() == b.owners.size() &&
          (a.owners.empty() || a.owners.front().member == b.owners.front().member) &&
-         std::equal(a.pauses.begin(), a.pauses.end(), b.pauses.begin(), b.pauses.end(), is_near);
+         std::ranges::equal(a.pauses, b.pauses, is_near);
 }
 
 std::vector<PauseRow> merged_rows(std::vector<PauseRow> rows) {
   stable_order(rows, [](const PauseRow& a, const PauseRow& b) { return longest_pause_of(a) > longest_pause_of(b); });
   std::vector<PauseRow> merged;
   for (PauseRow& row : rows) {
-    const auto same = std::find_if(merged.begin(), merged.end(),
-                                   [&](const PauseRow& other) { return have_same_history(other, row); });
+    const auto same =
+        std::ranges::find_if(merged, [&](const PauseRow& other) { return have_same_history(other, row); });
     if (same == merged.end()) {
       if (merged.size() < kMaxPauseRows) merged.push_back(std::move(row));
       continue;
@@ -49,7 +49,7 @@ void keep_longest_pauses(PauseChart& chart) {
   std::vector<std::int64_t> lengths;
   for (const PauseRow& row : chart.rows)
     for (const PauseRow::Period& pause : row.pauses) lengths.push_back((pause.begin - pause.end).count());
-  std::sort(lengths.begin(), lengths.end());
+  std::ranges::sort(lengths);
   const Duration shortest{lengths.size() > kMaxDrawnPauses ? -lengths[kMaxDrawnPauses - 1] : 0};
   std::size_t kept = 0;
   for (PauseRow& row : chart.rows) {

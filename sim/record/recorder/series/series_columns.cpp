@@ -23,7 +23,7 @@ namespace {
 
 // Returns a function that evaluates the metric `name` of one table of metrics.
 auto metric_probe(std::span<const Name> table, std::string_view name, Subject subject) {
-  const auto row = std::find_if(table.begin(), table.end(), [name](const Name& metric) { return metric.name == name; });
+  const auto row = std::ranges::find_if(table, [name](const Name& metric) { return metric.name == name; });
   INVARIANT(row != table.end(), "a series names a metric of this table");
   return [bound = BoundName{&*row, std::move(subject)}](const View& view) {
     const Value value = bound.evaluate(view, nullptr);
@@ -56,9 +56,9 @@ std::vector<BrokerId> replicas_at_any_time(const View& view, TopicPartition tp, 
   };
   for (const Entry& entry : view.scenario().timeline) {
     const auto* move = entry.get_if<verbs::Reassign>();
-    if (move == nullptr || std::none_of(move->partitions.begin(), move->partitions.end(), names_partition)) continue;
+    if (move == nullptr || std::ranges::none_of(move->partitions, names_partition)) continue;
     for (const int id : move->replicas)
-      if (view.scenario().cluster.has_broker(id) && std::count(replicas.begin(), replicas.end(), BrokerId{id}) == 0)
+      if (view.scenario().cluster.has_broker(id) && !std::ranges::contains(replicas, BrokerId{id}))
         replicas.emplace_back(id);
   }
   return replicas;
@@ -161,7 +161,7 @@ void SeriesRecorder::add_latencies(const View& view) {
 // All fields of a deleted partition are empty. A level is the last extreme of its column; see record_levels().
 void SeriesRecorder::add_availability(const View& view, const std::vector<TopicPartition>& partitions) {
   const std::size_t first = partitions_.size();
-  partitions_.insert(partitions_.end(), partitions.begin(), partitions.end());
+  partitions_.append_range(partitions);
   levels_.resize(partitions_.size());
   const auto add_field = [&](std::size_t i, const char* name, auto field) -> SeriesColumn& {
     const TopicPartition tp = partitions_[i];

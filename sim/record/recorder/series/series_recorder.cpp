@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/has_element.hpp"
+#include <fmt/format.h>
+
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
@@ -31,8 +32,7 @@ Duration interval_after(const Scenario& scenario, Instant at) {
 }
 
 bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<BrokerId>& required) {
-  return std::any_of(required.begin(), required.end(),
-                     [&](BrokerId id) { return std::find(brokers.begin(), brokers.end(), id) == brokers.end(); });
+  return std::ranges::any_of(required, [&](BrokerId id) { return !std::ranges::contains(brokers, id); });
 }
 
 // A lag without load is 0, which says nothing about the lag of a whole run. So these samples have no value.
@@ -147,11 +147,12 @@ void SeriesRecorder::add_truncation(const View& view, HostIndex broker, const Lo
 
 // A topic that is created again keeps its columns.
 void SeriesRecorder::add_partition(const View& view, TopicPartition tp, const PartitionRegistration& partition) {
-  if (has_element(partitions_, tp)) return;
+  if (std::ranges::contains(partitions_, tp)) return;
   if (partitions_.size() < kMaxOffsetPartitions) add_offsets(view, tp, partition);
   add_availability(view, {tp});
   for (const GroupSpec& group : view.scenario().consumers)
-    if (has_element(group.topics, view.names().topic(tp.topic))) add_partition_lag(view, view.group(group.name), tp);
+    if (std::ranges::contains(group.topics, view.names().topic(tp.topic)))
+      add_partition_lag(view, view.group(group.name), tp);
 }
 
 // The conditions are those of the metrics `elections`, `isr_shrinks` and `isr_expands`.
@@ -161,12 +162,12 @@ void SeriesRecorder::add_change(const View& view, const PartitionChanged& change
   if (partition.starts_with("__")) return;
   if (before.replicas.empty()) return add_partition(view, changed.partition, after);
   std::vector<BrokerId> members = after.isr;
-  std::sort(members.begin(), members.end());
+  std::ranges::sort(members);
   std::string isr;
   for (const BrokerId id : members) isr += (isr.empty() ? "" : " ") + std::to_string(id.value());
   const auto add_row = [&](const char* change) {
-    changes_ += seconds_text(view.now() - kStart) + "," + csv_field(partition) + "," + change + "," +
-                (after.leader.known() ? std::to_string(after.leader.value()) : "") + "," + isr + "\n";
+    changes_ += fmt::format("{},{},{},{},{}\n", seconds_text(view.now() - kStart), csv_field(partition), change,
+                            after.leader.known() ? std::to_string(after.leader.value()) : "", isr);
   };
   if (after.leader.known() && after.leader_epoch > before.leader_epoch)
     add_row(changed.unclean ? "unclean_election" : "election");

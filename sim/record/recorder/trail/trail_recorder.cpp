@@ -261,7 +261,7 @@ class TrailRecorder::Record {
       const GroupProgress progress{view, group.name};
       const std::vector<TopicPartition> read = progress.partitions();
       if (progress.kind() == GroupProgress::Kind::failed_over || has_group(view, received_, view.group(group.name)) ||
-          std::find(read.begin(), read.end(), copy->partition) == read.end())
+          !std::ranges::contains(read, copy->partition))
         continue;
       const bool is_past =
           progress.kind() == GroupProgress::Kind::ordinary && progress.position(copy->partition) > copy->offset;
@@ -330,8 +330,7 @@ class TrailRecorder::Record {
     if (step.at == kNever) step.at = view.now();
     if (step.event == 0) step.event = event_;
     // The time of a send() or of a processing is known only later.
-    const auto is_later = [](Instant at, const TrailStep& other) { return at < other.at; };
-    const auto next = std::upper_bound(trail_.steps.begin(), trail_.steps.end(), step.at, is_later);
+    const auto next = std::ranges::upper_bound(trail_.steps, step.at, {}, &TrailStep::at);
     trail_.steps.insert(next, std::move(step));
   }
 
@@ -385,7 +384,7 @@ class TrailRecorder::Record {
   // A record can move to a new batch without a new call of send(), for example when its batch is split.
   void on_call(const View& view, Instant at) {
     const bool is_first = calls_.empty();
-    if (std::count(calls_.begin(), calls_.end(), at) > 0) return;
+    if (std::ranges::contains(calls_, at)) return;
     calls_.push_back(at);
     if (!is_first || trail_.steps.empty())
       add(view, {.kind = is_first ? Kind::send : Kind::resend, .who = producer(), .at = at});
@@ -550,7 +549,7 @@ TrailRecorder::TrailRecorder(const World& world) {
     const auto* send = entry.get_if<verbs::Send>();
     return send != nullptr && !entry.id.empty() && send->record_count() == 1;
   };
-  auto left = static_cast<std::size_t>(std::count_if(entries.begin(), entries.end(), is_followed));
+  auto left = static_cast<std::size_t>(std::ranges::count_if(entries, is_followed));
   for (std::size_t i = 0; i < entries.size(); ++i)
     if (is_followed(entries[i]) && left-- <= kMaxFollowedEntries) records_.emplace_back(i, entries[i].id);
   watches_records = true;

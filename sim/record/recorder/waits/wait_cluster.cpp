@@ -1,7 +1,6 @@
 // The waits of partitions in the cluster: for a leader, for the controller, and for their followers.
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/host/settings.hpp"
 
@@ -22,7 +21,7 @@ Wait isr_change_wait(HostIndex leader, const Host& follower, const core::Partiti
           .host = leader,
           .peer = follower.index,
           .partition = replica.topic_partition(),
-          .observed = has_element(replica.isr(), follower.node) ? 0 : 1};
+          .observed = std::ranges::contains(replica.isr(), follower.node) ? 0 : 1};
 }
 
 // The wait of a broker that loads many logs or changes its replicas.
@@ -67,7 +66,7 @@ ImpairmentId WaitReader::session_cut(const Host& broker) const {
   // The next controller is one of the majority, so a link to the last controller does not matter.
   const std::vector<HostIndex>& voters = control_->servers;
   const auto is_cut = [&](HostIndex voter) { return network_partition_between(broker.index, voter).has_value(); };
-  const bool lacks_majority = std::count_if(voters.begin(), voters.end(), is_cut) * 2 > std::ssize(voters);
+  const bool lacks_majority = std::ranges::count_if(voters, is_cut) * 2 > std::ssize(voters);
   return lacks_majority ? cut_from_servers(broker.index) : std::nullopt;
 }
 
@@ -88,7 +87,7 @@ std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool
       return network_partition_between(leader->index, broker_of(id).index).has_value();
     };
     if (!network_partition_between(client, leader->index) &&
-        (!replicated || std::none_of(replica->isr().begin(), replica->isr().end(), is_cut)))
+        (!replicated || std::ranges::none_of(replica->isr(), is_cut)))
       return std::nullopt;
   } else if (runs(*leader) && leader->broker()->accepts_clients() && !leader->broker()->disk().offline(tp)) {
     return Wait{.kind = WaitKind::controller, .host = leader->index};  // it has not heard of its election yet
@@ -193,8 +192,9 @@ void WaitReader::expand_no_leader(const Wait& wait) {
   const PartitionRegistration& registration = *metadata_->partition(wait.partition);
   const bool none = registration.isr.empty() && registration.elr.empty() && registration.last_known_elr.empty();
   for (const BrokerId id : registration.replicas) {
-    const bool electable = none || has_element(registration.isr, id) || has_element(registration.elr, id) ||
-                           (registration.elr.empty() && has_element(registration.last_known_elr, id));
+    const bool electable = none || std::ranges::contains(registration.isr, id) ||
+                           std::ranges::contains(registration.elr, id) ||
+                           (registration.elr.empty() && std::ranges::contains(registration.last_known_elr, id));
     if (electable && !add_unavailability(broker_of(id), wait.partition))
       add(Wait{.kind = WaitKind::controller, .host = broker_of(id).index});
   }
@@ -275,16 +275,16 @@ void WaitReader::expand_replication(const Wait& wait) {
   const bool writes_isr = replica->pending() && !replica->settings().rules.hw_counts_maximal_isr;
   for (const auto& [id, follower] : replica->followers()) {
     // Before KIP-497 the high watermark stops during the write of an ISR change, wherever the follower is.
-    if (writes_isr && has_element(replica->pending()->isr, id) && !has_element(replica->isr(), id))
+    if (writes_isr && std::ranges::contains(replica->pending()->isr, id) && !std::ranges::contains(replica->isr(), id))
       return add(isr_change_wait(wait.host, broker_of(id), *replica));
     if (follower.log_end > replica->high_watermark()) continue;
     // A follower that is about to join the ISR holds the high watermark too.
-    const bool counts = has_element(replica->maximal_isr(), id) ||
+    const bool counts = std::ranges::contains(replica->maximal_isr(), id) ||
                         (follower.broker_epoch && known.active(id) &&
                          follower.caught_up(replica->log().log_end(), now_, replica->settings().replica_lag_time_max));
     if (!counts) continue;
     Wait lagging = follower_wait(wait.host, broker_of(id).index, *replica);
-    lagging.observed = has_element(replica->isr(), id) ? 0 : 1;  // 1: it is not in the ISR yet
+    lagging.observed = std::ranges::contains(replica->isr(), id) ? 0 : 1;  // 1: it is not in the ISR yet
     add(lagging);
   }
 }
@@ -292,7 +292,7 @@ void WaitReader::expand_replication(const Wait& wait) {
 void WaitReader::expand_min_isr(const Wait& wait) {
   const core::Partition& replica = *leading(host_at(wait.host), wait.partition);
   for (const BrokerId id : replica.replicas())
-    if (!has_element(replica.isr(), id) && !add_unavailability(broker_of(id), wait.partition))
+    if (!std::ranges::contains(replica.isr(), id) && !add_unavailability(broker_of(id), wait.partition))
       add(follower_wait(wait.host, broker_of(id).index, replica));
 }
 
@@ -316,16 +316,18 @@ void WaitReader::expand_follower(const Wait& wait) {
   const core::Partition* copy = follower.broker()->partition(wait.partition);
   if (copy != nullptr && copy->leader_epoch() > replica.leader_epoch())
     return add(Wait{.kind = WaitKind::controller, .host = wait.host});
-  const bool barred = !has_element(replica.isr(), follower.node) && !leader.broker()->image().active(follower.node);
+  const bool barred =
+      !std::ranges::contains(replica.isr(), follower.node) && !leader.broker()->image().active(follower.node);
   const PartitionRegistration* registration = metadata_->partition(wait.partition);
-  if (follower.stop_begun && (barred || registration == nullptr || !has_element(registration->isr, follower.node)))
+  if (follower.stop_begun &&
+      (barred || registration == nullptr || !std::ranges::contains(registration->isr, follower.node)))
     return static_cast<void>(blame_process(follower));
   if (copy == nullptr || copy->leader_epoch() < replica.leader_epoch() || barred)
     return add(Wait{.kind = WaitKind::controller, .host = wait.peer});
   // A follower starts its fetchers when it has changed all its replicas.
   const auto& threads = follower.broker()->fetchers().threads();
   const auto fetches = [&wait](const auto& thread) { return thread.second.has(wait.partition); };
-  if (std::none_of(threads.begin(), threads.end(), fetches) && add(partition_work_of(follower))) return;
+  if (std::ranges::none_of(threads, fetches) && add(partition_work_of(follower))) return;
   if (replica.log().is_unreadable(copy->log().log_end()))
     return add(Wait{.kind = WaitKind::damaged_log, .host = wait.host, .partition = wait.partition});
   expand_replica_fetch(wait);
@@ -334,8 +336,8 @@ void WaitReader::expand_follower(const Wait& wait) {
 bool WaitReader::awaits_isr_change(const core::Partition& replica, const Host& follower) const {
   const auto state = replica.followers().find(follower.node);
   if (state == replica.followers().end()) return false;
-  const bool in_sync = has_element(replica.isr(), follower.node);
-  if (replica.pending() && has_element(replica.pending()->isr, follower.node) != in_sync)
+  const bool in_sync = std::ranges::contains(replica.isr(), follower.node);
+  if (replica.pending() && std::ranges::contains(replica.pending()->isr, follower.node) != in_sync)
     return in_sync || replica.under_min_isr();
   // A working controller would have fenced the follower by now, which removes it from the ISR.
   if (!in_sync || runs(follower) || !lacks_controller(broker_of(replica.self()).index)) return false;

@@ -167,8 +167,7 @@ Instant WaitReader::read_backlog(const Group& group, TopicPartition tp, Consumpt
     }
   }
   Instant since = kNever;
-  auto pending =
-      std::partition_point(pending_.begin(), pending_.end(), [tp](const Pending& a) { return a.partition < tp; });
+  auto pending = std::ranges::partition_point(pending_, [tp](const Pending& a) { return a.partition < tp; });
   for (; pending != pending_.end() && pending->partition == tp; ++pending) {
     if (pending->unwritten < since) consumption.pending = &*pending;
     since = std::min(since, pending->unwritten);
@@ -385,7 +384,7 @@ void WaitReader::expand_positioning(const Wait& wait) {
     return sent.is<ListOffsetsRequest>() || sent.is<OffsetForLeaderEpochRequest>();
   };
   const auto* in_flight = network.connected(leader) ? &network.connections().at(leader).in_flight : nullptr;
-  if (in_flight == nullptr || std::any_of(in_flight->begin(), in_flight->end(), asks))
+  if (in_flight == nullptr || std::ranges::any_of(*in_flight, asks))
     return add(request(wait.host, leader, network.channel(leader)));
   // A new leader does not report its end offset before the high watermark has reached the start of its epoch.
   const core::Partition& replica = *leading(broker_of(leader), wait.partition);
@@ -438,7 +437,7 @@ void WaitReader::expand_application(const Wait& wait) {
   if (driver.sender) {
     if (add(call_of(world_->producers[clients_[*driver.sender].driver]))) return;
     const auto sends = [](const WorkerThread& thread) { return thread.state == WorkerThread::State::sending; };
-    if (std::any_of(driver.work.threads.begin(), driver.work.threads.end(), sends)) return add_pending(*driver.sender);
+    if (std::ranges::any_of(driver.work.threads, sends)) return add_pending(*driver.sender);
   }
   // A `slow` that adds less than a quarter is not the reason for the wait.
   const ImpairmentId slow = wait.kind == WaitKind::processing ? slowdown(driver) : std::nullopt;

@@ -15,7 +15,7 @@ bool is_ending(const core::TransactionMetadata& transaction) {
 
 TransactionalId transactional_id_of(const World& world, const ProducerDriver& driver) {
   const std::vector<std::string>& ids = world.plan->names->transactional_ids;
-  const auto found = std::find(ids.begin(), ids.end(), world.scenario().producers[driver.spec].transactional_id);
+  const auto found = std::ranges::find(ids, world.scenario().producers[driver.spec].transactional_id);
   return found == ids.end() ? TransactionalId{} : TransactionalId{static_cast<std::int32_t>(found - ids.begin())};
 }
 
@@ -140,7 +140,7 @@ std::optional<Wait> WaitReader::blocking_transaction(TopicPartition tp, const co
   wait.limit = (transaction != nullptr ? transaction->current().timeout : spec.config.transaction_timeout).count();
   if (transaction == nullptr || transaction->pending() || is_ending(*transaction) || !replica.is_leader()) return wait;
   const std::vector<TopicPartition>& partitions = transaction->current().partitions;
-  if (std::binary_search(partitions.begin(), partitions.end(), tp)) return wait;
+  if (std::ranges::binary_search(partitions, tp)) return wait;
   return Wait{.kind = WaitKind::hanging_transaction, .host = *producer, .partition = tp};
 }
 

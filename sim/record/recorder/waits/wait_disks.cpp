@@ -19,7 +19,7 @@ bool reads_from_disk(const Host& broker, const Envelope& envelope) {
     return broker.page_cache.is_off() && !shared->partitions.empty();
   const auto* response = message_in<FetchResponse, Response>(envelope);
   if (response == nullptr || broker.page_cache.holds_all()) return false;
-  return std::any_of(response->partitions.begin(), response->partitions.end(), [&](const auto& part) {
+  return std::ranges::any_of(response->partitions, [&](const auto& part) {
     return !part.records.empty() && part.records.front().base_offset < broker.page_cache.cached_from(part.partition);
   });
 }
@@ -59,9 +59,8 @@ std::optional<HostIndex> WaitReader::cold_reader(const Host& broker) {
 
 std::optional<Wait> WaitReader::busy_disk(const Host& broker) {
   if (broker.broker() == nullptr) return std::nullopt;
-  const auto busiest =
-      std::max_element(broker.disks.begin(), broker.disks.end(),
-                       [](const DiskQueue& a, const DiskQueue& b) { return a.busy_until < b.busy_until; });
+  const auto busiest = std::ranges::max_element(
+      broker.disks, [](const DiskQueue& a, const DiskQueue& b) { return a.busy_until < b.busy_until; });
   if (busiest->busy_until <= now_) return std::nullopt;
   const bool reads = cold_reader(broker).has_value();
   const std::int64_t flush_messages = reads ? 0 : flush_messages_of(broker);

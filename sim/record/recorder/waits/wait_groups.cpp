@@ -98,12 +98,12 @@ bool WaitReader::expand_stable_group(const Wait& wait, const core::ClassicGroup&
   work_ += std::ssize(state.members()) / 4;
   bool subscribed = false;
   for (const auto& [id, member] : state.members()) {
-    if (std::find(member.assignment.begin(), member.assignment.end(), wait.partition) != member.assignment.end()) {
+    if (std::ranges::contains(member.assignment, wait.partition)) {
       add_member(wait.group, member);
       return true;
     }
     const auto& topics = member.subscription;
-    subscribed = subscribed || std::find(topics.begin(), topics.end(), wait.partition.topic) != topics.end();
+    subscribed = subscribed || std::ranges::contains(topics, wait.partition.topic);
   }
   for (const std::size_t index : groups_[static_cast<std::size_t>(wait.group)].members) {
     const ConsumerDriver& driver = world_->consumers[index];

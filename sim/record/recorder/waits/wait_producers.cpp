@@ -33,7 +33,7 @@ void WaitReader::read_producers() {
     return std::tuple{pending.partition, pending.host, pending.oldest->number, !pending.node.known(),
                       pending.oldest->serial};
   };
-  std::sort(pending_.begin(), pending_.end(), [&](const Pending& a, const Pending& b) { return order(a) < order(b); });
+  std::ranges::sort(pending_, [&](const Pending& a, const Pending& b) { return order(a) < order(b); });
   std::size_t kept = 0;
   for (const Pending& pending : pending_) {
     if (kept > 0 && pending_[kept - 1].partition == pending.partition && pending_[kept - 1].host == pending.host) {
@@ -133,10 +133,8 @@ void WaitReader::expand_produce(const Wait& wait) {
   if (wait.partition.partition < 0)
     return add(Wait{.kind = WaitKind::metadata, .host = wait.host, .partition = wait.partition});
   const core::Producer& producer = *host.producer();
-  const Pending& pending =
-      *std::lower_bound(pending_.begin(), pending_.end(), wait, [](const Pending& a, const Wait& b) {
-        return std::pair{a.partition, a.host} < std::pair{b.partition, b.host};
-      });
+  const auto key = [](const Pending& one) { return std::pair{one.partition, one.host}; };
+  const Pending& pending = *std::ranges::lower_bound(pending_, std::pair{wait.partition, wait.host}, {}, key);
   const NodeId node = pending.node.known() ? pending.node : producer.believed_leader(wait.partition).id;
   if (!node.known()) return add(Wait{.kind = WaitKind::metadata, .host = wait.host, .partition = wait.partition});
 

@@ -56,10 +56,9 @@ void WaitReader::expand_moving_partition(const Wait& wait) {
     const core::Consumer* consumer = host_at(driver.host).consumer();
     if (consumer == nullptr || !consumer->subscribed()) return false;
     const auto member = running_coordinator(group)->describe(group.id, consumer->member_id());
-    return member && (!driver.member.pattern.empty() ||
-                      std::count(member->topics.begin(), member->topics.end(), wait.partition.topic) > 0);
+    return member && (!driver.member.pattern.empty() || std::ranges::contains(member->topics, wait.partition.topic));
   };
-  if (std::any_of(group.members.begin(), group.members.end(), subscribes))
+  if (std::ranges::any_of(group.members, subscribes))
     add(Wait{.kind = WaitKind::partition_unknown,
              .group = wait.group,
              .partition = wait.partition,
@@ -75,7 +74,7 @@ void WaitReader::expand_unreconciled_group(const Wait& wait) {
     return member.epoch != description.assignment_epoch;
   };
   const std::vector<core::MemberDescription>& members = description.member_descriptions;
-  const bool any_behind = std::any_of(members.begin(), members.end(), is_behind);
+  const bool any_behind = std::ranges::any_of(members, is_behind);
   for (const core::MemberDescription& member : members)
     if (any_behind ? is_behind(member) : member.assigned != member.target) add_reconciling_member(wait.group, member);
 }

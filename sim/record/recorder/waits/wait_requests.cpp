@@ -1,7 +1,6 @@
 // Finds the state of the oldest request of a connection. A broker serves a connection's requests one at a time.
 #include <algorithm>
 
-#include "core/base/has_element.hpp"
 #include "core/base/lookup.hpp"
 #include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/world/quota_state.hpp"
@@ -88,7 +87,7 @@ void WaitReader::add_lookup(HostIndex client, const core::NetworkClient& network
 
 const WaitReader::Parked& WaitReader::parked_at(const Host& broker, ConnectionId id) {
   static const Parked kNothing;
-  if (!has_element(brokers_in_parked_, broker.index)) {
+  if (!std::ranges::contains(brokers_in_parked_, broker.index)) {
     brokers_in_parked_.push_back(broker.index);
     const core::ReplicaManager& replicas = broker.broker()->replicas();
     replicas.waiting_produces().each(

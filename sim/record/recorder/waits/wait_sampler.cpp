@@ -212,7 +212,7 @@ void WaitSampler::visit(WaitId id) {
 
 void WaitSampler::link(WaitId from, WaitId to) {
   auto& edges = vertices_[from].edges;
-  auto edge = std::lower_bound(edges.begin(), edges.end(), std::pair{to, std::size_t{0}});
+  auto edge = std::ranges::lower_bound(edges, std::pair{to, std::size_t{0}});
   if (edge == edges.end() || edge->first != to) {
     edge = edges.insert(edge, {to, facts_->edges.size()});
     facts_->edges.push_back({from, to, {}});

@@ -15,7 +15,7 @@ const GroupSpec& share_spec(const World& world, std::int32_t group) {
 }
 
 bool lists_partition(const std::vector<TopicPartition>& partitions, TopicPartition tp) {
-  return std::binary_search(partitions.begin(), partitions.end(), tp);
+  return std::ranges::binary_search(partitions, tp);
 }
 
 Wait share_wait(WaitKind kind, const Wait& consume, HostIndex host, std::int64_t limit) {
@@ -81,7 +81,7 @@ void WaitReader::expand_share_consume(const Wait& wait) {
   const auto is_cut = [&](const ConsumerDriver* member) {
     return network_partition_between(member->host, leader.index).has_value();
   };
-  if (!std::all_of(members.begin(), members.end(), is_cut)) std::erase_if(members, is_cut);
+  if (!std::ranges::all_of(members, is_cut)) std::erase_if(members, is_cut);
   const core::Partition& replica = *leading(leader, wait.partition);
   if (replica.high_watermark() <= consumption.first) {
     if (!add(outage(members.front()->host, wait.partition, true))) add(replication(leader, wait.partition));
@@ -111,9 +111,8 @@ void WaitReader::expand_share_unassigned(const Wait& wait) {
       continue;
     const Host& host = host_at(members_by_name_.at(member->client_id));
     // A restarted process is another member, so its predecessor stays in the group.
-    const auto namesakes = std::count_if(state.members.begin(), state.members.end(), [&](const ShareMember* other) {
-      return other->client_id == member->client_id;
-    });
+    const auto namesakes = std::ranges::count_if(
+        state.members, [&](const ShareMember* other) { return other->client_id == member->client_id; });
     if (!runs(host) || namesakes > 1)
       return add(share_wait(WaitKind::share_session, wait, host.index,
                             spec.prototype.share_group.session_timeout.value_or(broker.session_timeout).count()));
@@ -131,7 +130,7 @@ void WaitReader::expand_share_members(const Wait& wait, const std::vector<const 
   const GroupSpec& spec = share_spec(*world_, wait.group);
   const Host& leader = *leader_of(wait.partition);
   const auto is_idle = [](const ConsumerDriver* member) { return member->step == ConsumerDriver::Step::polling; };
-  const auto idle = std::find_if(members.begin(), members.end(), is_idle);
+  const auto idle = std::ranges::find_if(members, is_idle);
   const auto held = first_acquired(view, spec.name, wait.partition);
   if (!held) {
     if (idle == members.end()) return static_cast<void>(add_share_activity(wait, *members.front()));
@@ -229,8 +228,8 @@ bool WaitReader::add_share_state(const Wait& wait, HostIndex client) {
     const auto is_down = [&](BrokerId id) {
       return !runs(broker_of(id)) || network_partition_between(leader_of(tp)->index, broker_of(id).index);
     };
-    const bool stuck = replica.high_watermark() < replica.log().log_end() &&
-                       std::any_of(replica.isr().begin(), replica.isr().end(), is_down);
+    const bool stuck =
+        replica.high_watermark() < replica.log().log_end() && std::ranges::any_of(replica.isr(), is_down);
     if (!stuck && !replica.under_min_isr()) return false;
   }
   add(Wait{.kind = WaitKind::share_state, .host = client, .group = wait.group, .partition = tp});

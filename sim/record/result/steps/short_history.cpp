@@ -203,8 +203,7 @@ class ShortHistory {
     std::vector<Message> verbs;
     for (const Message& fault : faults)
       if (fault.find("verb") != nullptr && sentence.lists("verb") &&
-          std::is_permutation(step.host_names.begin(), step.host_names.end(), fault.find("host")->names.begin(),
-                              fault.find("host")->names.end()))
+          std::ranges::is_permutation(step.host_names, fault.find("host")->names))
         verbs.push_back(fault.find("verb")->messages.front());
     if (verbs.size() == faults.size())
       faults.clear();

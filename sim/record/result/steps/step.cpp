@@ -30,7 +30,7 @@ FindingStep::FindingStep(StepKind step_kind, Message wording, Stamp time, std::v
     : kind{step_kind}, clause{std::move(wording)}, stamp{time}, hosts{std::move(machines)} {}
 DEFINE_SPECIAL_MEMBERS(FindingStep);
 
-bool FindingStep::is_about(HostIndex host) const { return std::find(hosts.begin(), hosts.end(), host) != hosts.end(); }
+bool FindingStep::is_about(HostIndex host) const { return std::ranges::contains(hosts, host); }
 
 bool FindingStep::absorb(const FindingStep& other) {
   if (!clause.absorb(other.clause)) return false;

@@ -66,7 +66,7 @@ void MeasurementList::add_part(const std::string& id, Duration part, Duration to
 
 void MeasurementList::set_level(bool condition, RowLevel level, Names names) {
   for (std::size_t i = first_; condition && i < rows_.size(); ++i)
-    if (std::find(names.begin(), names.end(), rows_[i].type->figure) != names.end()) rows_[i].level = level;
+    if (std::ranges::contains(names, rows_[i].type->figure)) rows_[i].level = level;
 }
 
 void MeasurementList::hide_client() {

@@ -20,7 +20,7 @@ namespace {
 
 // A producer with `stop` or `count` ends its traffic on purpose.
 bool has_steady_traffic(const Scenario& scenario) {
-  return std::any_of(scenario.producers.begin(), scenario.producers.end(), [](const ProducerSpec& producer) {
+  return std::ranges::any_of(scenario.producers, [](const ProducerSpec& producer) {
     return producer.rate.kind != RateSpec::Kind::none && !producer.stop && !producer.count;
   });
 }

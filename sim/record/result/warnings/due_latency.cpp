@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <utility>
 
-#include "core/base/has_element.hpp"
 #include "core/base/invariant.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/run/history/history.hpp"
@@ -112,13 +111,13 @@ std::vector<std::string> first_producers(const View& view, std::string_view metr
   for (std::size_t next = 0; next < readers.size(); ++next)
     for (const ProducerSpec& producer : view.scenario().producers) {
       const auto is_read = [&](const std::string& topic) { return may_read(*readers[next], topic); };
-      if (std::none_of(producer.topics.begin(), producer.topics.end(), is_read)) continue;
-      if (!has_element(producers, producer.name)) producers.push_back(producer.name);
+      if (std::ranges::none_of(producer.topics, is_read)) continue;
+      if (!std::ranges::contains(producers, producer.name)) producers.push_back(producer.name);
       // A dead letter can count from the send() of its original.
       const bool follows = producer.pipeline.empty() ? row->step >= GroupLatency::time_to_processed
                                                      : row->step == GroupLatency::time_from_first_send;
       const GroupSpec* writer = view.group_spec(producer.member.substr(0, producer.member.rfind('/')));
-      if (follows && writer != nullptr && !has_element(readers, writer)) readers.push_back(writer);
+      if (follows && writer != nullptr && !std::ranges::contains(readers, writer)) readers.push_back(writer);
     }
   return producers;
 }

@@ -104,7 +104,7 @@ class EntryJudge {
   }
 
   Message gets_advice() const {
-    if (state_.status == EntryStatus::failed || state_.got.find(' ') != std::string::npos) return {};  // no error code
+    if (state_.status == EntryStatus::failed || state_.got.contains(' ')) return {};  // no error code
     return {"warning.advice.gets", {{"result", state_.got}}};
   }
 

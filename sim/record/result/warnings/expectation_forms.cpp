@@ -34,8 +34,7 @@ bool lacks_keys(const Scenario& scenario, const BoundName& metric) {
   if (!metric.name->signature.ends_with(", key") && metric.name->name != "out_of_key_order" &&
       metric.name->name != "split_keys")
     return false;
-  if (scenario.outside || std::any_of(scenario.timeline.begin(), scenario.timeline.end(), verbs::sends_given_keys))
-    return false;
+  if (scenario.outside || std::ranges::any_of(scenario.timeline, verbs::sends_given_keys)) return false;
   std::vector<std::string> topics;
   for (const GroupSpec& group : scenario.consumers) {
     if (group.name != metric.subject.group) continue;
@@ -43,21 +42,18 @@ bool lacks_keys(const Scenario& scenario, const BoundName& metric) {
     for (const AssignedPartition& assigned : group.assign) topics.push_back(assigned.topic);
   }
   for (const Entry& entry : scenario.timeline)
-    if (const auto* subscribe = entry.get_if<verbs::Subscribe>())
-      topics.insert(topics.end(), subscribe->topics.begin(), subscribe->topics.end());
+    if (const auto* subscribe = entry.get_if<verbs::Subscribe>()) topics.append_range(subscribe->topics);
   const std::vector<std::string>& named = metric.subject.producers;
-  const bool any_keys =
-      std::any_of(scenario.producers.begin(), scenario.producers.end(),
-                  [](const ProducerSpec& producer) { return producer.key.kind != KeySpec::Kind::none; });
+  const bool any_keys = std::ranges::any_of(
+      scenario.producers, [](const ProducerSpec& producer) { return producer.key.kind != KeySpec::Kind::none; });
   for (const Entry& entry : scenario.timeline)
     if (const auto* send = entry.get_if<verbs::SendRecords>(); send != nullptr && send->topic && any_keys) return false;
   for (const TopicSpec& topic : scenario.topics)
     if (topic.preload && topic.preload->key.kind != KeySpec::Kind::none) return false;
-  return std::none_of(scenario.producers.begin(), scenario.producers.end(), [&](const ProducerSpec& producer) {
+  return std::ranges::none_of(scenario.producers, [&](const ProducerSpec& producer) {
     const bool is_meant = metric.subject.group.empty()
-                              ? std::count(named.begin(), named.end(), producer.name) > 0
-                              : std::find_first_of(topics.begin(), topics.end(), producer.topics.begin(),
-                                                   producer.topics.end()) != topics.end();
+                              ? std::ranges::contains(named, producer.name)
+                              : std::ranges::find_first_of(topics, producer.topics) != topics.end();
     // A producer inside a consumer passes on the keys of its input.
     return is_meant && (producer.member.empty() ? producer.key.kind != KeySpec::Kind::none : any_keys);
   });
@@ -100,8 +96,7 @@ bool always_exists(const Scenario& scenario, const std::string& topic) {
   for (const Entry& entry : scenario.timeline)
     if (const auto* request = entry.get_if<verbs::TopicRequest>(); request != nullptr && request->topic.name == topic)
       return false;
-  return std::any_of(scenario.topics.begin(), scenario.topics.end(),
-                     [&](const TopicSpec& declared) { return declared.name == topic; });
+  return std::ranges::any_of(scenario.topics, [&](const TopicSpec& declared) { return declared.name == topic; });
 }
 
 // The test in which `none` stands for an empty list, or null. `== none` is a sound test of whether the list exists.
@@ -121,7 +116,7 @@ std::optional<MisleadingForm> empty_list(const Scenario& scenario, const Compile
   if (test == nullptr) return std::nullopt;
   std::optional<ParseError> unused;
   const std::vector<Token> tokens = tokenize(line.text, unused);
-  const auto first = std::adjacent_find(tokens.begin(), tokens.end(), [&](const Token& name, const Token& next) {
+  const auto first = std::ranges::adjacent_find(tokens, [&](const Token& name, const Token& next) {
     return name.text == test->left.name.name->name && next.text == "(";
   });
   const auto closing = std::find_if(first, tokens.end(), [](const Token& token) { return token.text == ")"; });

@@ -7,6 +7,8 @@
 #include <map>
 #include <optional>
 
+#include <fmt/format.h>
+
 #include "core/base/invariant.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/record/result/warnings/due_latency.hpp"
@@ -170,7 +172,7 @@ class HarmFinder {
       line_ = line.get();
       metric_ = first_metric(line->test.left);
       parts_ = parts_of_condition(line->text);
-      is_shown_ = std::count(shown_.begin(), shown_.end(), line_) > 0;
+      is_shown_ = std::ranges::contains(shown_, line_);
       found_.reset();
       apply_rules();
       if (found_) harms.push_back(std::move(*found_));
@@ -260,7 +262,7 @@ class HarmFinder {
     const std::int64_t per_second =
         view_.history().group(subject.group)->delivered / std::max<std::int64_t>(1, (traffic_end_ - kStart) / 1s);
     if (backlog <= per_second + 1) return;
-    const std::string test = "lag(" + subject.group + ") <= " + std::to_string(per_second + 1);
+    const std::string test = fmt::format("lag({}) <= {}", subject.group, per_second + 1);
     propose(test + " at " + time_literal(traffic_end_), {"warning.only.after-backlog", {{"count", backlog}}},
             is_lag(*metric_->name.name) ? HarmOwner::own_metric : HarmOwner::other_metric,
             known_outcome(Value::integer(backlog)));
@@ -324,8 +326,8 @@ class HarmFinder {
     if (!counts_from_send(metric) || subject.number) return;
     const std::vector<std::string> producers = first_producers(view_, metric, subject, subjects('R'));
     const auto late_sends = [&](const std::string& name) { return history_of(name).late.longest(); };
-    const auto latest = std::max_element(producers.begin(), producers.end(),
-                                         [&](const auto& a, const auto& b) { return late_sends(a) < late_sends(b); });
+    const auto latest = std::ranges::max_element(
+        producers, [&](const auto& a, const auto& b) { return late_sends(a) < late_sends(b); });
     if (latest == producers.end() || late_sends(*latest) < 1s) return;
     std::optional<Span> range;
     if (is_range(line_->scope.kind) || line_->scope.kind == ScopeKind::before) {
@@ -373,9 +375,8 @@ class HarmFinder {
       for (const SenderSpec& sender : view_.scenario().senders)
         try_form("lost(" + sender.name + ")" + parts_.bound, {"warning.only.topics"});
     const std::vector<Checked>& failures = checked_[harm_of("failed")];
-    const bool shows_failures = is_shown_ && std::any_of(failures.begin(), failures.end(), [](const Checked& line) {
-                                  return line.shows_harm || line.fails;
-                                });
+    const bool shows_failures =
+        is_shown_ && std::ranges::any_of(failures, [](const Checked& line) { return line.shows_harm || line.fails; });
     if (is_one_of(" lost duplicated reordered ") && view_.scenario().senders.empty() && !shows_failures)
       try_form("acked(" + arguments() + ") > 0", {"warning.only.nothing-acknowledged"});
     if (is_one_of(" skipped never_processed redelivered processed_again out_of_order out_of_key_order "))
@@ -519,15 +520,13 @@ class HarmFinder {
     for (const ProducerSpec& producer : view_.scenario().producers)
       for (const std::string& topic : producer.topics)
         if ((subject.topic.empty() || subject.topic == topic) &&
-            (own != nullptr ? std::count(own->topics.begin(), own->topics.end(), topic) > 0
-                            : std::count(subject.producers.begin(), subject.producers.end(), producer.name) > 0 ||
-                                  subject.producers.empty())) {
+            (own != nullptr ? std::ranges::contains(own->topics, topic)
+                            : std::ranges::contains(subject.producers, producer.name) || subject.producers.empty())) {
           producers.push_back(producer.name);
           topics.push_back(topic);
         }
     for (const GroupSpec& group : view_.scenario().consumers)
-      if (std::find_first_of(topics.begin(), topics.end(), group.topics.begin(), group.topics.end()) != topics.end())
-        groups.push_back(group.name);
+      if (std::ranges::find_first_of(topics, group.topics) != topics.end()) groups.push_back(group.name);
     return letter == 'G' ? groups : producers;
   }
 

@@ -26,7 +26,7 @@ class MissFinder {
     for (const std::vector<ExpectLine>& alternative : item.any) {
       // The timeline does not record which alternative was true, so each of them must be sound.
       const auto holds = [&](const ExpectLine& line) { return outcome_of(line.text).holds; };
-      if (entry == nullptr && !std::all_of(alternative.begin(), alternative.end(), holds)) continue;
+      if (entry == nullptr && !std::ranges::all_of(alternative, holds)) continue;
       std::optional<HiddenHarm> miss;
       for (const ExpectLine& line : alternative)
         if (!miss) miss = miss_of_line(line, entry);

@@ -4,6 +4,8 @@
 #include <map>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "core/base/stable_order.hpp"
 #include "sim/record/result/coverage.hpp"
 #include "sim/record/result/warnings/entry_report.hpp"
@@ -131,8 +133,7 @@ void warn_of_producers(const Scenario& scenario, const View* view, std::vector<R
 // A scenario without any producer is about the membership of its groups.
 void warn_of_unwritten_topics(const View& view, std::vector<RunWarning>& warnings) {
   std::set<std::string> written;
-  for (const ProducerSpec& producer : view.scenario().producers)
-    written.insert(producer.topics.begin(), producer.topics.end());
+  for (const ProducerSpec& producer : view.scenario().producers) written.insert_range(producer.topics);
   if (written.empty() || view.outside() != nullptr) return;
   for (const TopicSpec& topic : view.scenario().topics)
     if (topic.preload) written.insert(topic.name);
@@ -141,8 +142,7 @@ void warn_of_unwritten_topics(const View& view, std::vector<RunWarning>& warning
       written.insert(*send->topic);
   for (const GroupSpec& group : view.scenario().consumers)
     if (!group.topics.empty() && view.history().group(group.name)->delivered == 0 &&
-        std::none_of(group.topics.begin(), group.topics.end(),
-                     [&](const auto& topic) { return written.contains(topic); }))
+        std::ranges::none_of(group.topics, [&](const auto& topic) { return written.contains(topic); }))
       warnings.push_back(
           {group.place, {"warning.group.no-producer", {{"group", group.name}, {"topics", group.topics}}}});
 }
@@ -157,8 +157,7 @@ std::vector<RunWarning> in_file_order(std::vector<RunWarning> warnings) {
 std::string RunWarning::text() const { return problem.sentence() + (advice ? " " + advice.sentence() : ""); }
 
 std::string RunWarning::key() const {
-  return std::to_string(place.line) + ":" + std::to_string(place.column) + " " + std::string{problem.id()} +
-         (place.line == 0 ? problem.key() : "");
+  return fmt::format("{}:{} {}{}", place.line, place.column, problem.id(), place.line == 0 ? problem.key() : "");
 }
 
 void add_warnings(const View& view, Result& result) {
@@ -170,7 +169,7 @@ void add_warnings(const View& view, Result& result) {
   warn_of_forms(view.scenario(), warnings);
   for (const ExpectationResult& check : result.expectations)  // a failure has the same words
     std::erase_if(warnings, [&](const RunWarning& known) { return check.miss && known.key() == check.miss->key(); });
-  if (is_whole) warnings.insert(warnings.end(), result.warnings.begin(), result.warnings.end());
+  if (is_whole) warnings.append_range(result.warnings);
   result.warnings = in_file_order(std::move(warnings));
 }
 

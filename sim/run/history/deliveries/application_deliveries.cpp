@@ -5,7 +5,7 @@
 namespace kafkasim::sim {
 
 void ApplicationDeliveries::follow_process(HostIndex member, bool runs) {
-  if (std::find(members.begin(), members.end(), member) == members.end()) return;
+  if (!std::ranges::contains(members, member)) return;
   std::erase(running, member);
   if (!runs) return;
   running.push_back(member);
@@ -17,9 +17,7 @@ void ApplicationDeliveries::follow_process(HostIndex member, bool runs) {
 }
 
 void ApplicationDeliveries::add(HostIndex member, TopicPartition tp, const RecordSpan& span, Instant now) {
-  const auto lacks = [](const auto& list, auto item) {
-    return std::find(list.begin(), list.end(), item) == list.end();
-  };
+  const auto lacks = [](const auto& list, auto item) { return !std::ranges::contains(list, item); };
   if (!has_started || lacks(topics, tp.topic)) return;
   Records& own = records[id_scheme(span.id) == IdScheme::number ? TopicPartition{} : tp];
   if (!lacks(members, member)) {

@@ -382,8 +382,8 @@ void History::check_key_order(GroupHistory& group, HostIndex member, const Recor
   DeliveredPartition& at = group.partitions.at(tp);
   const auto remember = [&](const RecordOrigin& record, const auto& key) { is_overtaken(group, record, key, true); };
   const auto look_up = [&](std::int64_t begin, std::int64_t end) {
-    auto batch = std::partition_point(log->batches().begin(), log->batches().end(),
-                                      [begin](const Batch& held) { return held.next_offset().value() <= begin; });
+    auto batch = std::ranges::partition_point(
+        log->batches(), [begin](const Batch& held) { return held.next_offset().value() <= begin; });
     for (; batch != log->batches().end() && batch->base_offset.value() < end; ++batch) {
       const std::int64_t base = batch->base_offset.value(), first = std::max(begin, base);
       const auto count = static_cast<std::int32_t>(std::min(end, batch->next_offset().value()) - first);

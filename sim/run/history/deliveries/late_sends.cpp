@@ -1,5 +1,6 @@
 #include "sim/run/history/deliveries/late_sends.hpp"
 
+#include <algorithm>
 #include <chrono>
 
 #include "core/base/invariant.hpp"
@@ -28,8 +29,7 @@ void LateSends::add(std::int64_t first, std::int64_t count, Instant due, Duratio
 void LateSends::add_copies(std::int64_t first, std::int64_t count) { copies_.insert(first, first + count); }
 
 Instant LateSends::stored_due_time(std::int64_t index, Instant sent) const {
-  const auto range =
-      std::partition_point(ranges_.begin(), ranges_.end(), [index](const Range& known) { return known.end <= index; });
+  const auto range = std::ranges::partition_point(ranges_, [index](const Range& known) { return known.end <= index; });
   return index < range->first || copies_.contains(index) ? sent : std::min(sent, range->due_time(index));
 }
 

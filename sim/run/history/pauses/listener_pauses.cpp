@@ -35,7 +35,7 @@ void History::begin_listener_pauses(GroupHistory& group, HostIndex member, const
   const bool listens = !group.rebalances.empty() && !history.joins.empty() &&
                        history.joins.back().step == core::consumer::JoinStep::listener;
   for (const TopicPartition tp : group.owned[member]) {
-    const bool is_added = added != nullptr && std::find(added->begin(), added->end(), tp) != added->end();
+    const bool is_added = added != nullptr && std::ranges::contains(*added, tp);
     if (is_added) end_listener_pause(group, tp, now);  // the group may have removed an owner that is in its listener
     // The first assignment of a partition is not a pause.
     if (listens && group.last_owner.contains(tp) && (is_added || group.last_owner.at(tp) == member) &&

@@ -38,8 +38,7 @@ Duration& duration_of(PauseParts& parts, PausePart part) { return parts[static_c
 // Calls visit(step, begin, end) for each interval between `from` and `to` that the member spent in one step.
 template <class Visit>
 void for_each_step(const std::vector<JoinStepChange>& joins, Instant from, Instant to, Visit&& visit) {
-  auto next = std::upper_bound(joins.begin(), joins.end(), from,
-                               [](Instant at, const JoinStepChange& change) { return at < change.at; });
+  auto next = std::ranges::upper_bound(joins, from, {}, &JoinStepChange::at);
   JoinStep step = next == joins.begin() ? JoinStep::none : std::prev(next)->step;
   while (from < to) {
     const Instant until = next == joins.end() ? to : std::min(to, next->at);
@@ -62,8 +61,8 @@ ListenerStarts listener_starts(const GroupHistory& group) {
 
 // The time in [from, to) during which the coordinator had no target assignment for the group epoch.
 Duration time_assigning(const GroupHistory& group, Instant from, Instant to) {
-  auto period = std::partition_point(group.assigning.begin(), group.assigning.end(),
-                                     [from](const AssigningPeriod& earlier) { return earlier.end <= from; });
+  auto period = std::ranges::partition_point(group.assigning,
+                                             [from](const AssigningPeriod& earlier) { return earlier.end <= from; });
   Duration total{};
   for (; period != group.assigning.end() && period->begin < to; ++period)
     total += std::min(to, period->end) - std::max(from, period->begin);
@@ -73,9 +72,8 @@ Duration time_assigning(const GroupHistory& group, Instant from, Instant to) {
 // The times at which a coordinator removed any member, in order.
 std::vector<Instant> removals_of(const GroupHistory& group) {
   std::vector<Instant> removals;
-  for (const auto& [member, history] : group.members)
-    removals.insert(removals.end(), history.removals.begin(), history.removals.end());
-  std::sort(removals.begin(), removals.end());
+  for (const auto& [member, history] : group.members) removals.append_range(history.removals);
+  std::ranges::sort(removals);
   return removals;
 }
 
@@ -85,7 +83,7 @@ Instant release_time(const GroupHistory& group, const std::vector<Instant>& all_
   const auto previous = group.members.find(takeover.previous);
   if (previous == group.members.end()) return takeover.since;
   for (const std::vector<Instant>* removals : {&previous->second.removals, &all_removals}) {
-    const auto removal = std::lower_bound(removals->begin(), removals->end(), takeover.since);
+    const auto removal = std::ranges::lower_bound(*removals, takeover.since);
     if (removal != removals->end() && *removal <= takeover.assigned) return *removal;
   }
   return takeover.previous == takeover.member ? takeover.assigned : takeover.since;
@@ -142,7 +140,7 @@ PauseSplit split_of(const GroupHistory& group, const ListenerStarts& listeners, 
 std::string_view name(PausePart part) { return kPausePartNames[static_cast<std::size_t>(part)]; }
 
 std::optional<PausePart> pause_part_named(std::string_view name) {
-  const auto found = std::find(kPausePartNames.begin(), kPausePartNames.end(), name);
+  const auto found = std::ranges::find(kPausePartNames, name);
   if (found == kPausePartNames.end()) return std::nullopt;
   return static_cast<PausePart>(found - kPausePartNames.begin());
 }

@@ -21,7 +21,7 @@ bool is_spring_name(std::string_view name) {
 }
 
 bool has_name(const Variables& variables, bool (*matches)(std::string_view)) {
-  return std::any_of(variables.begin(), variables.end(), [&](const auto& entry) { return matches(entry.first); });
+  return std::ranges::any_of(variables, [&](const auto& entry) { return matches(entry.first); });
 }
 
 // Where a file stands among the files of its application. A higher rank overrides a lower one.
@@ -53,7 +53,7 @@ std::vector<Application> group_files(InputFiles files) {
     const FilePosition position = file_position(*file);
     return std::tuple{position.stem, position.folder, position.rank};
   };
-  std::stable_sort(files.begin(), files.end(), [&](auto* a, auto* b) { return order(a) < order(b); });
+  std::ranges::stable_sort(files, [&](auto* a, auto* b) { return order(a) < order(b); });
   std::vector<Application> applications;
   FilePosition last;
   for (const InputFile* file : files) {
@@ -136,8 +136,8 @@ void assign_containers(std::vector<Application>& applications, ImportedConfig& i
     }
   }
   for (const ApplicationEnvironment& environment : environments)
-    if (std::none_of(applications.begin(), applications.end(),
-                     [&](const Application& application) { return application.environment == &environment; }))
+    if (std::ranges::none_of(applications,
+                             [&](const Application& application) { return application.environment == &environment; }))
       applications.push_back({"", has_name(environment.variables, is_quarkus_name), {}, &environment});
 }
 
@@ -186,10 +186,10 @@ class ApplicationReader {
     if (active.empty()) active = quarkus ? active_quarkus_profiles(application_) : active_spring_profiles(application_);
     const auto covered = quarkus ? active : expand_spring_profiles(application_, active);
     auto others = quarkus ? named_quarkus_profiles(application_) : named_spring_profiles(application_);
-    std::erase_if(others, [&](const auto& name) { return std::count(covered.begin(), covered.end(), name) > 0; });
+    std::erase_if(others, [&](const auto& name) { return std::ranges::contains(covered, name); });
     others.resize(std::min(others.size(), kMaxVariants));
     AppClients base = clients_with(active);
-    for (const std::string& profile : active) base_name_ += (base_name_.empty() ? "" : "-") + profile;
+    base_name_ = joined(active, "-");
     if (base_name_.empty()) base_name_ = "default";
     for (const std::string& profile : others) {
       AppClients other = clients_with({profile});
@@ -285,8 +285,7 @@ class ApplicationReader {
       if (changes.config.empty() && changes.output_config.empty() && changes.keys.empty() && changes.instances == 0)
         continue;
       client.profiles[profile] = std::move(changes);
-      if (std::count(imported_.profiles.begin(), imported_.profiles.end(), profile) == 0)
-        imported_.profiles.push_back(profile);
+      if (!std::ranges::contains(imported_.profiles, profile)) imported_.profiles.push_back(profile);
       imported_.base_profile = base_name_;
     }
   }
@@ -324,7 +323,7 @@ bool is_application_file(const InputFile& file) {
   bool has_kafka_setting = false;
   for (const Variables& document : documents_in(file))
     for (const auto& [name, value] : document) {
-      if (name.find('.') != std::string::npos && name.find_first_of(" \t") == std::string::npos &&
+      if (name.contains('.') && name.find_first_of(" \t") == std::string::npos &&
           (name.starts_with("spring.") || is_quarkus_name(name)))
         return true;
       has_kafka_setting = has_kafka_setting || name == "bootstrap.servers" || name.starts_with("services.");

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "core/base/lookup.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/applications/spring_names.hpp"
@@ -14,12 +16,13 @@ namespace {
 // Converts a tree to dotted keys. Keys may be nested, dotted or both. A list of texts becomes one comma-separated
 // value.
 void flatten(const Node& node, const std::string& path, Variables& flat) {
-  std::string list;
+  std::vector<std::string> texts;
   for (std::size_t i = 0; i < node.items.size(); ++i)
     if (node.items[i].is_text())
-      list += (list.empty() ? "" : ",") + node.items[i].text;
+      texts.push_back(node.items[i].text);
     else
-      flatten(node.items[i], path + "[" + std::to_string(i) + "]", flat);
+      flatten(node.items[i], fmt::format("{}[{}]", path, i), flat);
+  const std::string list = joined(texts, ",");
   if (node.is_text() || !list.empty()) flat.insert_or_assign(path, node.is_text() ? node.text : list);
   for (const Field& field : node.fields)  // in Quarkus, the key ~ holds the value of its parent
     flatten(field.value, field.key == "~" ? path : (path.empty() ? "" : path + ".") + field.key, flat);
@@ -108,8 +111,7 @@ std::string letters_of(std::string_view name) {
 }
 
 bool contains_any(std::string_view text, std::initializer_list<std::string_view> words) {
-  return std::any_of(words.begin(), words.end(),
-                     [&](std::string_view word) { return text.find(word) != std::string_view::npos; });
+  return std::ranges::any_of(words, [&](std::string_view word) { return text.contains(word); });
 }
 
 std::vector<Variables> documents_in(const InputFile& file) {
@@ -208,7 +210,7 @@ AppProperty* AppProperties::find_placeholder(const std::string& name) {
   if (const auto variable = variables_.find(letters_of(name)); variable != variables_.end())
     return find(variable->second);
   AppProperty* property = find(relaxed_ ? spring_path(name) : name);
-  const bool canonical = name == lower_case(name) && name.find('_') == std::string::npos;
+  const bool canonical = name == lower_case(name) && !name.contains('_');
   return property != nullptr && (canonical || property->written == name) ? property : nullptr;
 }
 
@@ -247,7 +249,7 @@ std::optional<std::string> AppProperties::expand(std::string_view text, int dept
 }
 
 bool AppProperties::mentions_kafka() const {
-  return std::any_of(properties_.begin(), properties_.end(), [](const auto& property) {
+  return std::ranges::any_of(properties_, [](const auto& property) {
     return contains_any(letters_of(property.first), {"kafka", "bootstrapserver"});
   });
 }

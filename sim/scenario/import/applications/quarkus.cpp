@@ -1,6 +1,7 @@
 // Imports the Kafka channels of Quarkus (SmallRye Reactive Messaging). Each channel is one client.
 #include <algorithm>
 #include <filesystem>
+#include <ranges>
 #include <tuple>
 
 #include "sim/common/util/strings.hpp"
@@ -27,7 +28,7 @@ class QuarkusChannel {
     for (const auto& [key, property] : properties.below("mp.messaging.connector.smallrye-kafka."))
       attributes_.push_back({key, property});
     std::string dotted = name_;
-    std::replace(dotted.begin(), dotted.end(), '-', '.');
+    std::ranges::replace(dotted, '-', '.');
     for (const auto& spelling : {name, dotted == name ? "" : dotted, "\"" + name + "\""})
       for (const auto& [key, property] : properties.below(prefix + spelling + "."))
         attributes_.push_back({key, property});
@@ -130,12 +131,12 @@ std::set<std::string> channel_names(const std::string& prefix, AppProperties& pr
   std::set<std::string> names;
   for (const bool declares : {true, false})
     for (const auto& [key, property] : properties.below(prefix)) {
-      const bool is_variable = property->written.find('.') == std::string::npos;
+      const bool is_variable = !property->written.contains('.');
       if (declares == (is_variable && !key.ends_with(kConnector)) || names.size() >= kMaxChannels) continue;
       std::string name = key.substr(0, key.starts_with('"') ? key.find('"', 1) + 1 : key.find('.'));
       if (is_variable && declares) name = key.substr(0, key.size() - kConnector.size());
       const bool known =
-          is_variable && std::any_of(names.begin(), names.end(), [&, &key = key](const auto& other) {
+          is_variable && std::ranges::any_of(names, [&, &key = key](const auto& other) {
             return declares ? letters_of(name) == letters_of(other) : letters_of(key).starts_with(letters_of(other));
           });
       if (!known && !name.empty()) names.insert(name);
@@ -159,30 +160,29 @@ std::vector<std::string> named_quarkus_profiles(const Application& application) 
     for (const auto& [key, value] : document.properties)
       for (const std::string& profile : split_profiles(key).first) names.insert(profile);
   }
-  return {names.begin(), names.end()};
+  return {std::from_range, names};
 }
 
 // A source of higher precedence wins, even over a profile's value in a lower one.
 AppProperties merge_quarkus(const Application& application, const std::vector<std::string>& active) {
   AppProperties properties{false};
   std::vector<std::string> profiles{""};
-  profiles.insert(profiles.end(), active.begin(), active.end());
+  profiles.append_range(active);
   const auto rank = [&](const AppDocument* document) {
     const std::filesystem::path path{document->path};
     return std::tuple{path.parent_path().filename() == "config", path.extension() != ".properties",
-                      std::find(profiles.begin(), profiles.end(), document->profile), path.extension() == ".yaml"};
+                      std::ranges::find(profiles, document->profile), path.extension() == ".yaml"};
   };
   std::vector<const AppDocument*> documents;
   for (const AppDocument& document : application.documents)
-    if (std::count(profiles.begin(), profiles.end(), document.profile) > 0) documents.push_back(&document);
-  std::stable_sort(documents.begin(), documents.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+    if (std::ranges::contains(profiles, document.profile)) documents.push_back(&document);
+  std::ranges::stable_sort(documents, [&](auto* a, auto* b) { return rank(a) < rank(b); });
   for (const AppDocument* document : documents)
     for (const std::string& profile : profiles) {
       Variables layer;
       for (const auto& [key, value] : document->properties) {
         const auto [wanted, name] = split_profiles(key);
-        if (profile.empty() ? wanted.empty() : std::find(wanted.begin(), wanted.end(), profile) != wanted.end())
-          layer[name] = value;
+        if (profile.empty() ? wanted.empty() : std::ranges::contains(wanted, profile)) layer[name] = value;
       }
       properties.overlay(layer, document->path);
     }
@@ -202,8 +202,8 @@ AppClients read_quarkus_clients(AppProperties& properties, ImportedConfig& impor
       (incoming ? clients.consumers : clients.producers)[name] = incoming ? channel.consumer() : channel.producer();
     }
   }
-  const auto unnamed = std::count_if(clients.consumers.begin(), clients.consumers.end(),
-                                     [](const auto& entry) { return entry.second.name.empty(); });
+  const auto unnamed =
+      std::ranges::count_if(clients.consumers, [](const auto& entry) { return entry.second.name.empty(); });
   if (unnamed > 0) imported.remark("A group whose group.id is not known has the name of its channel.");
   if (unnamed > 1)
     imported.remark(

@@ -33,7 +33,7 @@ struct StreamBinding {
   // Functions have bindings such as process-in-0. The direction of other bindings follows from their properties.
   bool is_named(const std::string& direction) const {
     return name.substr(0, name.find_last_not_of("0123456789") + 1).ends_with(direction) ||
-           name.find(direction + "put") != std::string::npos;
+           name.contains(direction + "put");
   }
 
   AppProperty* binder_name() const {

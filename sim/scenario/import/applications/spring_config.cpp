@@ -1,7 +1,7 @@
 // Selects and orders the documents of a Spring Boot application: profiles, profile groups and spring.config.import.
+#include <algorithm>
 #include <filesystem>
 
-#include "core/base/has_element.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/applications/clients.hpp"
@@ -17,10 +17,10 @@ constexpr int kMaxImports = 20;
 
 // Returns the values of a normalized path as a comma-separated list.
 std::string list_at(const Variables& properties, std::string_view path) {
-  std::string list;
+  std::vector<std::string> items;
   for (auto at = properties.lower_bound("spring."); at != properties.end() && at->first.starts_with("spring."); ++at)
-    if (spring_path(at->first) == path) list += (list.empty() ? "" : ",") + at->second;
-  return list;
+    if (spring_path(at->first) == path) items.push_back(at->second);
+  return joined(items, ",");
 }
 
 // The key spring.profiles is the form of Spring Boot 2.3 and older.
@@ -51,7 +51,7 @@ std::vector<std::string> profiles_at(AppProperties& properties, const std::strin
 }
 
 bool add_profile(std::vector<std::string>& profiles, const std::string& name) {
-  if (profiles.size() >= kMaxProfiles || has_element(profiles, name)) return false;
+  if (profiles.size() >= kMaxProfiles || std::ranges::contains(profiles, name)) return false;
   profiles.push_back(name);
   return true;
 }
@@ -77,7 +77,7 @@ void list_missing_profiles(const Application& application, AppProperties& proper
     if (names.empty() && contains_any(property->value, {"${", "@"}))
       omit_property(*property, "its value comes from a variable; select profiles with --profile", imported);
     for (const std::string& name : names)
-      if (name != "default" && !has_element(known, name))
+      if (name != "default" && !std::ranges::contains(known, name))
         omit_property(*property, "no imported file has the profile " + name + "; pass its file if there is one",
                       imported);
   }
@@ -162,7 +162,7 @@ std::vector<std::string> expand_spring_profiles(const Application& application,
            list_items(properties.expand(list_at(document.properties, "spring.profiles.include")).value_or("")))
         named.push_back(name);
   for (const std::string& name : profiles_at(properties, "spring.profiles.include")) named.push_back(name);
-  named.insert(named.end(), active.begin(), active.end());
+  named.append_range(active);
   if (named.empty()) named = profiles_at(properties, "spring.profiles.default");
   if (named.empty()) named = {"default"};
   std::vector<std::string> profiles;
@@ -188,7 +188,7 @@ AppProperties merge_spring(const Application& application, const std::vector<std
   const std::vector<std::string> profiles = expand_spring_profiles(application, active);
   SpringMerger merger{profiles, usage, imported, AppProperties{true}, {}};
   std::vector<std::string> file_profiles{""};
-  file_profiles.insert(file_profiles.end(), profiles.begin(), profiles.end());
+  file_profiles.append_range(profiles);
   for (const std::string& profile : file_profiles)
     for (const AppDocument& document : application.documents)
       if (document.profile == profile && applies(document.properties, profiles)) {

@@ -108,9 +108,9 @@ std::string spring_path(std::string_view written) {
 }
 
 std::string path_of_variable(std::string_view variable, bool spring) {
-  if (variable.find('.') != std::string_view::npos) return spring ? spring_path(variable) : std::string{variable};
+  if (variable.contains('.')) return spring ? spring_path(variable) : std::string{variable};
   std::string path = lower_case(variable);
-  std::replace(path.begin(), path.end(), '_', '.');
+  std::ranges::replace(path, '_', '.');
   if (!spring) return path;
   if (path == "spring.kafka.bootstrap.servers") return "spring.kafka.bootstrapservers";
   for (const std::string_view group : {"producer.", "consumer.", "listener.", "template.", "streams."}) {

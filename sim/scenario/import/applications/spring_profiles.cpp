@@ -43,7 +43,7 @@ class ProfileExpression {
     }
     const std::string_view name = rest_.substr(0, rest_.find_first_of(kProfileDelimiters));
     rest_.remove_prefix(name.size());
-    return (std::find(active_.begin(), active_.end(), name) != active_.end()) == positive;
+    return (std::ranges::contains(active_, name)) == positive;
   }
 
   std::string_view rest_;

@@ -16,7 +16,7 @@ using code::ConfigMap;
 using code::MapEntry;
 
 std::vector<code::Token> tokens_in(const InputFile& file) {
-  const bool is_python = file.extension == ".py" || has_part(file.text, "confluent_kafka");
+  const bool is_python = file.extension == ".py" || file.text.contains("confluent_kafka");
   return code::tokens_of(file.text, is_python);
 }
 
@@ -26,16 +26,16 @@ bool is_client_entry(const MapEntry& entry) {
 }
 
 bool is_server_entry(const MapEntry& entry) {
-  return entry.is_quoted && has_part(entry.key, ".") && pasted::is_known_setting(entry.key) &&
+  return entry.is_quoted && entry.key.contains(".") && pasted::is_known_setting(entry.key) &&
          !is_client_setting(entry.key);
 }
 
 bool configures_client(const ConfigMap& map) {
   if (map.role == "producer" &&
-      std::any_of(map.entries.begin(), map.entries.end(), [](const MapEntry& entry) { return entry.key == "acks"; }))
+      std::ranges::any_of(map.entries, [](const MapEntry& entry) { return entry.key == "acks"; }))
     return true;  // JavaScript needs no quotes for this key
-  const auto others = map.role.empty() ? std::count_if(map.entries.begin(), map.entries.end(), is_server_entry) : 0;
-  return map.role != "admin" && std::count_if(map.entries.begin(), map.entries.end(), is_client_entry) > others;
+  const auto others = map.role.empty() ? std::ranges::count_if(map.entries, is_server_entry) : 0;
+  return map.role != "admin" && std::ranges::count_if(map.entries, is_client_entry) > others;
 }
 
 std::vector<Property> properties_of(const ConfigMap& map, ImportedConfig& imported) {
@@ -48,13 +48,12 @@ std::vector<Property> properties_of(const ConfigMap& map, ImportedConfig& import
     if (entry.key.ends_with("_cb")) continue;  // a callback
     // Messages show the keys, and any other key may be a secret.
     if (!is_client_setting(entry.key) &&
-        !(has_part(entry.key, ".") && pasted::consists_of(entry.key, pasted::kSettingLetters))) {
+        !(entry.key.contains(".") && pasted::consists_of(entry.key, pasted::kSettingLetters))) {
       warn(entry.line, "a key is not used, because it is not the name of a setting");
       continue;
     }
     const std::string value = entry.value.value_or(std::string{kUnknownText});
-    const auto earlier =
-        std::find_if(properties.begin(), properties.end(), [&](const Property& it) { return it.key == entry.key; });
+    const auto earlier = std::ranges::find_if(properties, [&](const Property& it) { return it.key == entry.key; });
     if (earlier != properties.end()) {
       if (earlier->value != value) warn(entry.line, "this value replaces an earlier one; check that it applies");
       properties.erase(earlier);
@@ -102,7 +101,7 @@ bool is_code_file(const InputFile& file) {
   const std::set<int> lines = lines_with_client_settings(file);
   if (lines.empty() || pasted::has_any("\n" + file.text, kOtherTools)) return false;
   for (const Property& property : parse_properties(file.text))
-    if (has_part(property.key, ".") && pasted::is_known_setting(property.key)) return false;
+    if (property.key.contains(".") && pasted::is_known_setting(property.key)) return false;
   return !is_compose_file(file) && !is_kubernetes_file(file) && !is_application_file(file);
 }
 

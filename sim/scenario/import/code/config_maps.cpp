@@ -16,7 +16,7 @@ constexpr std::size_t kMostMergedEntries = 200;  // repeated merges would otherw
 
 std::string role_in(std::string_view name) {
   for (const char* role : {"admin", "producer", "consumer"})
-    if (has_part(lower_case(name), role)) return role;
+    if (lower_case(name).contains(role)) return role;
   return "";
 }
 
@@ -135,7 +135,7 @@ class MapFinder {
     if (source == target || entries.empty() || entries.size() > kMostMergedEntries || is_expression)
       return maps_[target].unknown_merges.push_back(at(variable).line);
     maps_[source].is_merged = true;
-    maps_[target].entries.insert(maps_[target].entries.end(), entries.begin(), entries.end());
+    maps_[target].entries.append_range(entries);
   }
 
   void add_entry(std::size_t map, int key, int value) {

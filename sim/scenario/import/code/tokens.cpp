@@ -49,7 +49,7 @@ std::vector<Token> tokens_of(std::string_view text, bool is_python) {
     } else if (const std::size_t quoted = string_length(text, quote)) {
       length = quoted;
       tokens.push_back({Token::Type::string, text.substr(quote.size(), length - 2 * quote.size()), line});
-    } else if (!has_part(" \t\r\n", text.substr(0, 1))) {
+    } else if (!std::string_view{" \t\r\n"}.contains(text.substr(0, 1))) {
       const std::size_t word = word_length(text);
       length = std::max(length, word);
       tokens.push_back({word > 0 ? Token::Type::word : Token::Type::symbol, text.substr(0, length), line});

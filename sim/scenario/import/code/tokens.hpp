@@ -14,9 +14,7 @@ struct Token {
   int line = 0;
 
   /// Whether the token is one of these symbols.
-  bool is(std::string_view symbols) const {
-    return type == Type::symbol && symbols.find(text) != std::string_view::npos;
-  }
+  bool is(std::string_view symbols) const { return type == Type::symbol && symbols.contains(text); }
 };
 
 /// Omits the comments. The tokens refer to `text`.

@@ -1,4 +1,5 @@
 // Imports the services of a Compose project that start.
+#include <algorithm>
 #include <filesystem>
 
 #include "sim/common/util/strings.hpp"
@@ -63,9 +64,8 @@ bool is_fragment(const Node& document) {
 }
 
 bool is_active(const Service& service, const Words& profiles) {
-  return service.profiles.empty() || std::find(profiles.begin(), profiles.end(), "*") != profiles.end() ||
-         std::find_first_of(profiles.begin(), profiles.end(), service.profiles.begin(), service.profiles.end()) !=
-             profiles.end();
+  return service.profiles.empty() || std::ranges::contains(profiles, "*") ||
+         std::ranges::find_first_of(profiles, service.profiles) != profiles.end();
 }
 
 // If every Kafka node needs a profile and none is active, the first such profile is used.
@@ -105,7 +105,7 @@ void read_project(const Project& project, ImportedConfig& imported) {
 }  // namespace compose
 
 bool is_compose_file(const InputFile& file) {
-  return std::any_of(file.documents.begin(), file.documents.end(), [](const Node& document) {
+  return std::ranges::any_of(file.documents, [](const Node& document) {
     const Node* included = document.find("include");
     return document.find("spring") == nullptr && document.find("kind") == nullptr &&
            (compose::services_in(document) != nullptr || compose::is_fragment(document) ||

@@ -1,6 +1,8 @@
 // Decides what a container or a script runs, and passes it to the matching reader.
 #include "sim/scenario/import/compose/container.hpp"
 
+#include <algorithm>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/compose/images.hpp"
 #include "sim/scenario/import/compose/interpolation.hpp"
@@ -36,8 +38,8 @@ bool image_names(const std::string& image, const Container& container, std::stri
   const std::string service = container.label.substr(container.label.rfind(' ') + 1);
   if (!name.ends_with("-" + service) && !name.ends_with("_" + service)) return has_any_part(image, parts);
   const Words words = list_items(parts, " ");
-  return std::any_of(words.begin(), words.end(), [&](const std::string& part) {
-    return has_part(name, part) && name.rfind(part) + part.size() > name.size() - service.size();
+  return std::ranges::any_of(words, [&](const std::string& part) {
+    return name.contains(part) && name.rfind(part) + part.size() > name.size() - service.size();
   });
 }
 
@@ -50,7 +52,7 @@ bool starts_image(const ShellCall& call) {
   const std::string text = " " + joined(call.words, " ") + " ";
   return !has_word("echo sed chmod", call.words[0]) &&
          (has_any_part(text, "/docker/run /docker/launch scripts/kafka/run.sh start-kafka.sh") ||
-          has_part(text, " /run.sh ") || call.words.back() == "start");
+          text.contains(" /run.sh ") || call.words.back() == "start");
 }
 
 // An image with Kafka and further servers starts them with a process supervisor.
@@ -65,17 +67,18 @@ bool calls_local_kafka(const ShellCall& call) {
 
 bool is_zookeeper(const Container& container, const ShellTrace& trace) {
   return image_names(base_name(container.image), container, "zookeeper") ||
-         std::any_of(trace.calls.begin(), trace.calls.end(),
-                     [](const ShellCall& call) { return program_name(call.words[0]) == "zookeeper-server-start"; });
+         std::ranges::any_of(trace.calls, [](const ShellCall& call) {
+           return program_name(call.words[0]) == "zookeeper-server-start";
+         });
 }
 
 // A container with a broker image and its own command often runs only a tool, for example to create topics.
 bool runs_node(const Container& container, const ShellTrace& trace, bool calls_tool) {
-  const auto any_call = [&](auto&& test) { return std::any_of(trace.calls.begin(), trace.calls.end(), test); };
+  const auto any_call = [&](auto&& test) { return std::ranges::any_of(trace.calls, test); };
   if (any_call(starts_server)) return true;
   const bool has_image = family_of(container.image) != ImageFamily::none;
   const bool has_settings = has_node_variables(container.variables) ||
-                            std::any_of(container.mounts.begin(), container.mounts.end(), [](const auto& mount) {
+                            std::ranges::any_of(container.mounts, [](const auto& mount) {
                               return base_name(mount.target) == "server.properties" &&
                                      has_any_part(mount.target + mount.source, "kafka kraft broker");
                             });
@@ -118,7 +121,7 @@ bool read_client(const Container& container, bool calls_tool, ImportedConfig& im
   const std::string command = joined(container.entrypoint, " ") + " " + joined(container.command, " ");
   const bool is_environment_file = container.label.empty() && container.command.empty();
   if (!calls_tool && !is_environment_file &&
-      (!names.empty() || has_part(container.image, "kafka") || names_kafka(command, command)) && !has_framework)
+      (!names.empty() || container.image.contains("kafka") || names_kafka(command, command)) && !has_framework)
     imported.omit(compose::container_label(container, imported),
                   family_of(container.image) == ImageFamily::none
                       ? kMentionsKafka
@@ -145,7 +148,7 @@ bool read_tool_calls(const ShellTrace& trace, const std::string& local_host, Imp
     if (read_tool_call(call, local_host, imported)) {
       calls_tool = true;
     } else if (call.words.size() > 2 && has_word("docker podman", call.words[0]) && call.words[1] == "run" &&
-               has_part(joined(call.words, " "), "kafka")) {
+               joined(call.words, " ").contains("kafka")) {
       imported.omit("docker run", "describe the container in a Compose file to import it");
     }
   }
@@ -159,7 +162,7 @@ bool list_unread_scripts(const ShellTrace& trace, bool is_kafka, ImportedConfig&
   for (const std::string& path : trace.unread_scripts) {
     ImportedConfig ignored;
     const ShellCall call{{path}, false};
-    const bool is_tool = (has_part(path, "bin/") || !has_part(path, "/")) && read_tool_call(call, "", ignored);
+    const bool is_tool = (path.contains("bin/") || !path.contains("/")) && read_tool_call(call, "", ignored);
     if (is_tool || starts_server(call) || starts_image(call) || has_any_part(path, "/opt/bitnami/scripts zookeeper-") ||
         !(is_kafka || has_any_part(path, "kafka topic")))
       continue;
@@ -173,7 +176,7 @@ bool list_unread_scripts(const ShellTrace& trace, bool is_kafka, ImportedConfig&
 // A script or an environment file by itself.
 Container container_of(const InputFile& file) {
   Container container;
-  if (file.extension == ".env" || (file.extension != ".sh" && !has_part(file.text, "kafka-"))) {
+  if (file.extension == ".env" || (file.extension != ".sh" && !file.text.contains("kafka-"))) {
     container.variables = parse_environment_file(file.text, {});
     return container;
   }
@@ -195,13 +198,12 @@ bool read_shell_file(const InputFile& file, ImportedConfig& imported) {
   const auto is_setting = [](const auto& variable) {
     const std::string& name = variable.first;
     std::string setting = lower_case(name.substr(std::min<std::size_t>(6, name.size())));
-    std::replace(setting.begin(), setting.end(), '_', '.');
+    std::ranges::replace(setting, '_', '.');
     return name.starts_with("KAFKA_CFG_") ||
            (name.starts_with("KAFKA_") && find_setting(Section::broker, setting) != nullptr &&
             find_setting(Section::producer, setting) == nullptr && find_setting(Section::consumer, setting) == nullptr);
   };
-  if (std::none_of(container.variables.begin(), container.variables.end(), is_setting))
-    return read_client(container, false, imported);
+  if (std::ranges::none_of(container.variables, is_setting)) return read_client(container, false, imported);
   ShellTrace trace;
   trace.exported = container.variables;
   read_node(container, trace, imported);
@@ -233,7 +235,7 @@ bool read_container(const Container& container, ImportedConfig& imported) {
     if (compose::has_node_variables(container.variables))
       imported.omit(compose::container_label(container, imported),
                     "it has the variables of a broker, but its command does not seem to start one");
-    else if (has_image && std::any_of(trace.calls.begin(), trace.calls.end(), compose::calls_local_kafka))
+    else if (has_image && std::ranges::any_of(trace.calls, compose::calls_local_kafka))
       imported.omit(compose::container_label(container, imported),
                     "it calls Kafka on localhost, but its command does not seem to start a broker");
     if (has_unread_script && !container.label.empty())
@@ -276,7 +278,7 @@ void read_shell_files(const InputFiles& files, ImportedConfig& imported) {
     if (imported.is_referenced_file(file->path)) continue;
     if (!compose::read_shell_file(*file, imported))
       imported.omit(file->name, "it has no Kafka settings, and no Compose file refers to it");
-    if (has_part(file->text, "apiVersion:"))
+    if (file->text.contains("apiVersion:"))
       imported.omit("the manifests in " + file->name, "they are not read; save them as a YAML file, and pass that");
   }
 }

@@ -1,4 +1,6 @@
 // Recognizes the containers that run Kafka.
+#include <algorithm>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/compose/images.hpp"
 
@@ -16,7 +18,7 @@ ImageFamily family_of(std::string_view image) {
                                                                       {"wurstmeister/", ImageFamily::wurstmeister},
                                                                       {"debezium/", ImageFamily::debezium}};
   for (const auto& [publisher, family] : kPublishers)
-    if (has_part(image, publisher)) return family;
+    if (image.contains(publisher)) return family;
   return ImageFamily::unknown;
 }
 
@@ -31,7 +33,7 @@ bool has_node_variables(const Variables& variables) {
 
 bool starts_server(const ShellCall& call) {
   return !has_word("echo sed chmod grep cp", call.words[0]) &&
-         std::any_of(call.words.begin(), call.words.end(), [](const std::string& word) {
+         std::ranges::any_of(call.words, [](const std::string& word) {
            return program_name(word) == "kafka-server-start" || word == "kafka.Kafka";
          });
 }

@@ -1,5 +1,7 @@
 #include "sim/scenario/import/compose/images.hpp"
 
+#include <algorithm>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/compose/tools.hpp"
 
@@ -56,7 +58,7 @@ bool is_bitnami_security_variable(std::string_view name) {
 // Whether all JVM options concern security, logging or metrics. Others can change memory, pauses or timeouts.
 bool has_only_deployment_options(const std::string& options) {
   const Words words = list_items(options, " \t\n\"'");
-  return std::all_of(words.begin(), words.end(), [](const std::string& word) {
+  return std::ranges::all_of(words, [](const std::string& word) {
     return has_any_part(lower_case(word.substr(0, word.find('='))),
                         "security ssl sasl javax.net jmx jolokia prometheus java.rmi log4j preferipv");
   });
@@ -76,7 +78,7 @@ class NodeReader {
   }
 
   void read() {
-    const auto start = std::find_if(trace_.calls.begin(), trace_.calls.end(), starts_server);
+    const auto start = std::ranges::find_if(trace_.calls, starts_server);
     if (start != trace_.calls.end())
       read_start_command(start->words);
     else
@@ -142,11 +144,11 @@ class NodeReader {
     const Words voters = list_items(value_of("controller.quorum.voters"), ", ");
     const Words listeners = list_items(value_of("listeners"), ", ");
     const std::string named = value_of("controller.listener.names");
-    const auto controller_listeners = std::count_if(listeners.begin(), listeners.end(), [&](const std::string& entry) {
+    const auto controller_listeners = std::ranges::count_if(listeners, [&](const std::string& entry) {
       return entry.starts_with((named.empty() ? "CONTROLLER" : named) + ":");
     });
     const auto is_this_node = [&](const std::string& voter) { return voter.starts_with(id + "@"); };
-    if (controller_listeners == 0 && std::none_of(voters.begin(), voters.end(), is_this_node)) return;
+    if (controller_listeners == 0 && std::ranges::none_of(voters, is_this_node)) return;
     const bool is_dedicated = controller_listeners > 0 && controller_listeners == std::ssize(listeners);
     add("process.roles", is_dedicated ? "controller" : "broker,controller", "");
     imported_.remark("A node without process.roles is taken as a controller if it is a voter or has its listener.");
@@ -202,11 +204,11 @@ class NodeReader {
     if (written != trace_.files.end()) add_properties(written->second.text);
     used_file_ = base_name(path);
     const auto configures = [](const ShellCall& call) {
-      return call.words.back().ends_with("docker/configure") || has_part(joined(call.words, " "), "KafkaDockerWrapper");
+      return call.words.back().ends_with("docker/configure") || joined(call.words, " ").contains("KafkaDockerWrapper");
     };
-    if (std::any_of(trace_.calls.begin(), trace_.calls.end(), configures)) return read_as_image();
+    if (std::ranges::any_of(trace_.calls, configures)) return read_as_image();
     if ((written != trace_.files.end() && written->second.replaces) || (!path.empty() && read_mounted(path))) return;
-    const bool is_kraft = has_part(path, "kraft/") || (value_of("zookeeper.connect").empty() && node_.version >= "4");
+    const bool is_kraft = path.contains("kraft/") || (value_of("zookeeper.connect").empty() && node_.version >= "4");
     if (used_file_ == "broker.properties" || used_file_ == "controller.properties")
       add_defaults("process.roles=" + used_file_.substr(0, used_file_.find('.')));
     else if (is_kraft)
@@ -221,7 +223,7 @@ class NodeReader {
   void read_as_image() {
     ignored_reason_ = "this image does not read KAFKA_CFG_ variables";
     if (family_ == ImageFamily::none || family_ == ImageFamily::unknown) return read_unknown();
-    if (used_file_.empty() && has_part(trace_.text + joined(container_.command, " "), "--override"))
+    if (used_file_.empty() && (trace_.text + joined(container_.command, " ")).contains("--override"))
       imported_.omit("--override", "it is read only in a call of kafka-server-start");
     if (family_ == ImageFamily::bitnami) return read_bitnami();
     if (family_ == ImageFamily::debezium) return read_debezium();
@@ -287,7 +289,7 @@ class NodeReader {
     const std::string separator = value_in(left_, "KAFKA_CREATE_TOPICS_SEPARATOR");
     if (left_.contains(variable)) imported_.omit(variable, "", OmissionKind::converted);
     if (const auto entry = left_.extract(variable))
-      read_topic_list(entry.mapped(), separator.empty() || has_part(separator, "\\n") ? ",\n" : separator, variable,
+      read_topic_list(entry.mapped(), separator.empty() || separator.contains("\\n") ? ",\n" : separator, variable,
                       imported_);
   }
 
@@ -309,14 +311,13 @@ class NodeReader {
 
   bool edits_properties() const {
     const auto edits = [](const ShellCall& call) {
-      return has_part(joined(call.words, " "), ".properties") &&
+      return joined(call.words, " ").contains(".properties") &&
              (has_word("sed cp mv tee awk perl", base_name(call.words[0])) || call.words.back().starts_with('>'));
     };
     const auto is_unread = [&](const auto& file) {
-      return file.first != used_file_ && has_part(file.first, ".properties");
+      return file.first != used_file_ && file.first.contains(".properties");
     };
-    return std::any_of(trace_.calls.begin(), trace_.calls.end(), edits) ||
-           std::any_of(trace_.files.begin(), trace_.files.end(), is_unread);
+    return std::ranges::any_of(trace_.calls, edits) || std::ranges::any_of(trace_.files, is_unread);
   }
 
   void list_rest() {
@@ -325,7 +326,7 @@ class NodeReader {
     const bool is_custom = edits || family_ == ImageFamily::none || family_ == ImageFamily::unknown;
     for (const auto& entry : left_) {
       const std::string& name = entry.first;
-      if (has_part(trace_.text, "$" + name) || has_part(trace_.text, "${" + name)) continue;  // the script uses it
+      if (trace_.text.contains("$" + name) || trace_.text.contains("${" + name)) continue;  // the script uses it
       const bool is_setting = find_setting(Section::broker, setting_name(name)) != nullptr;
       if (has_word("LOG_DIR ALLOW_PLAINTEXT_LISTENER",
                    name))  // LOG_DIR is the directory of the log4j files, not log.dir
@@ -342,7 +343,7 @@ class NodeReader {
       if (mount.target != used_mount_ && has_word("server.properties kafka.properties", name)) {
         imported_.add_referenced_file(mount.source);
         imported_.omit("mounted " + name, "Kafka is not started with the file at this path");
-      } else if (has_part(mount.target, "initdb.d") ||
+      } else if (mount.target.contains("initdb.d") ||
                  (name.ends_with(".sh") && !trace_.read_scripts.contains(mount.source))) {
         imported_.omit("mounted " + printable_name(name), "it is not read; import it, too, if it creates topics");
       }

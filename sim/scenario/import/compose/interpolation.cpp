@@ -1,5 +1,7 @@
 #include "sim/scenario/import/compose/interpolation.hpp"
 
+#include <algorithm>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/compose/variables.hpp"
 
@@ -137,7 +139,7 @@ std::vector<std::string> unset_shell_variables(std::string_view text, const Vari
     const std::string_view rule = rest.substr(name.size());  // in ${env:NAME}, env is a config provider
     const bool is_provider = is_braced && rule.starts_with(':') && rule.find_first_of("-=+?") != 1;
     if (!name.empty() && !is_provider && !expand_shell_variables(text.substr(0, end), known) &&
-        std::find(names.begin(), names.end(), name) == names.end())
+        !std::ranges::contains(names, name))
       names.push_back(name);
     text.remove_prefix(end);
   }

@@ -1,7 +1,10 @@
 #include "sim/scenario/import/compose/project.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
+
+#include <fmt/format.h>
 
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
@@ -120,8 +123,7 @@ class ProjectLoader {
 
   Project load(InputFiles files) {
     // A shell pattern lists compose.override.yaml before compose.yaml.
-    std::stable_partition(files.begin(), files.end(),
-                          [](const auto* file) { return !has_part(file->name, "override"); });
+    std::ranges::stable_partition(files, [](const auto* file) { return !file->name.contains("override"); });
     const InputFile& first = *files.front();
     imported_.place = first.path;
     FileScope scope{folder_of(first.path), {}};
@@ -162,7 +164,7 @@ class ProjectLoader {
     const auto [entry, is_new] = documents_.try_emplace(path);
     if (is_new) entry->second = parse_foreign_yaml(*text);
     if (const int line = entry->second.broken_line; line > 0)
-      throw OutputError{path + ":" + std::to_string(line) + ": not valid YAML"};
+      throw OutputError{fmt::format("{}:{}: not valid YAML", path, line)};
     return entry->second.documents.empty() ? nullptr : entry->second.documents.data();
   }
 
@@ -192,7 +194,7 @@ class ProjectLoader {
       const auto has_name = [&](const ServiceDraft& draft) { return draft.service.name == field.key; };
       if (replaces(field.value)) std::erase_if(drafts_, has_name);
       if (!field.value.is_map() || field.key.starts_with("x-")) continue;
-      auto draft = std::find_if(drafts_.begin(), drafts_.end(), has_name);
+      auto draft = std::ranges::find_if(drafts_, has_name);
       if (draft == drafts_.end()) draft = drafts_.emplace(drafts_.end());
       draft->service.name = field.key;
       merge_service(field.value, *services, scope, *draft, 0);
@@ -301,7 +303,7 @@ class ProjectLoader {
       service.dockerfile = is_reset(value) ? "" : scope.resolve(context) + "/" + (file.empty() ? "Dockerfile" : file);
     } else if (field.key == "healthcheck") {
       for (const Node* word : entries_of(value.find("test")))
-        if (has_part(word->text, "--create"))
+        if (word->text.contains("--create"))
           service.gaps.emplace_back("healthcheck", "the topic that it creates is not imported");
     } else if (field.key == "post_start") {
       service.gaps.emplace_back("post_start", "its commands are not imported");
@@ -346,8 +348,8 @@ const Node* services_in(const Node& document) {
       "uts volumes";
   // The other keys of Compose have an underscore, and those of Helm do not.
   const auto has_only = [](const Node& map, std::string_view keys) {
-    return std::all_of(map.fields.begin(), map.fields.end(), [&](const Field& field) {
-      return has_word(keys, field.key) || field.key.starts_with("x-") || has_part(field.key, "_");
+    return std::ranges::all_of(map.fields, [&](const Field& field) {
+      return has_word(keys, field.key) || field.key.starts_with("x-") || field.key.contains("_");
     });
   };
   const auto is_service = [&](const Field& field) {
@@ -357,12 +359,10 @@ const Node* services_in(const Node& document) {
   };
   // Helm values also have the keys `services` and `image`, but among keys that Compose does not know.
   if (const Node* services = document.find("services"))
-    return services->is_map() && (has_only(document, kTopKeys) ||
-                                  std::any_of(services->fields.begin(), services->fields.end(), is_service))
+    return services->is_map() && (has_only(document, kTopKeys) || std::ranges::any_of(services->fields, is_service))
                ? services
                : nullptr;
-  const bool is_version_1 =
-      !document.fields.empty() && std::all_of(document.fields.begin(), document.fields.end(), is_service);
+  const bool is_version_1 = !document.fields.empty() && std::ranges::all_of(document.fields, is_service);
   return is_version_1 ? &document : nullptr;
 }
 

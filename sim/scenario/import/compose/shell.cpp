@@ -1,5 +1,6 @@
 #include "sim/scenario/import/compose/shell.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <span>
 #include <utility>
@@ -45,7 +46,7 @@ class ShellTracer {
 
   ShellTrace trace() {
     Words words = container_.entrypoint;
-    words.insert(words.end(), container_.command.begin(), container_.command.end());
+    words.append_range(container_.command);
     call(words, "");
     for (auto& [name, value] : trace_.exported) value = value_in(scope_.variables, name);
     return std::move(trace_);
@@ -81,7 +82,7 @@ class ShellTracer {
         if (is_loop)
           run_loop(words, body);
         else
-          functions_[words[words.size() - 2]].assign(body.begin(), body.end());
+          functions_[words[words.size() - 2]].assign_range(body);
         i += body.size();
       } else if (has_word("if case fi esac", words[0])) {
         branches_ = std::max(branches_ + (has_word("if case", words[0]) ? 1 : -1), 0);
@@ -175,7 +176,7 @@ class ShellTracer {
       write_file(statement, words);
     } else {
       Words with_output = words;
-      if (has_part(statement.output, ".properties")) with_output.push_back(">" + expand_text(statement.output));
+      if (statement.output.contains(".properties")) with_output.push_back(">" + expand_text(statement.output));
       call(with_output, statement.document);
     }
   }
@@ -213,7 +214,7 @@ class ShellTracer {
   // Returns false if the container has no text for the script.
   bool run_file(const Words& words, bool is_script) {
     const auto mounted = find_mounted(container_, words[0]);
-    const bool has_text = mounted && mounted->text && !has_part(*mounted->text, {"\0", 1});
+    const bool has_text = mounted && mounted->text && !mounted->text->contains({"\0", 1});
     if (has_text && trace_.read_scripts.insert(mounted->source).second) trace_.text += *mounted->text;
     if (has_text && spend(mounted->text->size())) run_with_arguments(parse_shell(*mounted->text), words_from(words, 1));
     // The user's own script can have the name of a tool, but it then has none of the tool's options.
@@ -226,10 +227,11 @@ class ShellTracer {
   }
 
   void call(Words words, const std::string& document) {
-    if (const auto start = std::find_if(words.begin(), words.end(),
-                                        [](const std::string& word) {
-                                          return !has_word("exec sudo nohup time env", word) && !is_assignment(word);
-                                        });
+    if (const auto start = std::ranges::find_if(words,
+                                                [](const std::string& word) {
+                                                  return !has_word("exec sudo nohup time env", word) &&
+                                                         !is_assignment(word);
+                                                });
         start != words.begin())
       words.erase(words.begin(), start);
     if (words.empty()) return;
@@ -237,14 +239,14 @@ class ShellTracer {
       return run_with_arguments(std::vector{function->second}, words_from(words, 1));  // it may redefine itself
     if (words[0] == "eval") return run_script(joined(words_from(words, 1), " "));
     // A shell can also be an argument of a program such as `docker exec` or `timeout`.
-    const auto shell = std::find_if(words.begin(), words.end(), is_shell);
+    const auto shell = std::ranges::find_if(words, is_shell);
     bool is_script = words[0] == "." || words[0] == "source";
     if (is_script) words.erase(words.begin());
     if (!is_script && shell != words.end() && !has_word("echo printf apk apt-get which", words[0])) {
       bool is_inline = false;
       auto operand = shell + 1;
       for (; operand != words.end() && (operand->starts_with('-') || *operand == "pipefail"); ++operand)
-        is_inline = is_inline || (!operand->starts_with("--") && has_part(*operand, "c"));
+        is_inline = is_inline || (!operand->starts_with("--") && operand->contains("c"));
       if (operand == words.end() || is_inline) return run_script(operand == words.end() ? document : *operand);
       words.erase(words.begin(), operand);
       is_script = true;
@@ -282,7 +284,7 @@ std::optional<ContainerMount> find_mounted(const Container& container, std::stri
       file.text = read_text_file(file.source, TextEncoding::latin1).text;
     // A folder that exists does not provide a file that it lacks.
     if (!file.text &&
-        (is_file ? !has_part(base_name(path), ".") : is_relative || std::filesystem::is_directory(mount.source, error)))
+        (is_file ? !base_name(path).contains(".") : is_relative || std::filesystem::is_directory(mount.source, error)))
       continue;
     if (!best || file.target.size() > best->target.size()) best = std::move(file);
   }

@@ -6,7 +6,7 @@
 namespace kafkasim::sim::compose {
 namespace {
 
-bool is_any_of(char c, std::string_view characters) { return characters.find(c) != std::string_view::npos; }
+bool is_any_of(char c, std::string_view characters) { return characters.contains(c); }
 
 class ShellParser {
  public:

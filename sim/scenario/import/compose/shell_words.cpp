@@ -95,7 +95,7 @@ Words expand_word(std::string_view word, ShellScope& scope, bool splits) {
     word.remove_prefix(1);
     if (c == '\\' && quote != '\'' && !word.empty()) {
       if (word.starts_with("\r\n")) word.remove_prefix(1);
-      if (quote == '"' && !has_part("\"\\$`\n", word.substr(0, 1))) result.add("\\");
+      if (quote == '"' && !std::string_view{"\"\\$`\n"}.contains(word.substr(0, 1))) result.add("\\");
       if (word.front() != '\n') result.add(word.substr(0, 1));
       word.remove_prefix(1);
     } else if (quote == 0 ? c == '"' || c == '\'' : c == quote) {

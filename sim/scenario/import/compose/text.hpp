@@ -15,7 +15,7 @@ namespace kafkasim::sim::compose {
 
 using Words = std::vector<std::string>;
 
-inline bool is_determined(std::string_view text) { return text.find(kUnknownText) == std::string_view::npos; }
+inline bool is_determined(std::string_view text) { return !text.contains(kUnknownText); }
 
 inline std::optional<std::string> if_determined(const std::string& text) {
   return is_determined(text) ? std::optional{text} : std::nullopt;
@@ -27,13 +27,13 @@ inline bool is_name_character(char c) {
 
 /// The length of the variable name at the start of `text`.
 inline std::size_t name_length(std::string_view text) {
-  return static_cast<std::size_t>(std::find_if_not(text.begin(), text.end(), is_name_character) - text.begin());
+  return static_cast<std::size_t>(std::ranges::find_if_not(text, is_name_character) - text.begin());
 }
 
 /// Whether a word of the list `parts` occurs in `text`.
 inline bool has_any_part(std::string_view text, std::string_view parts) {
   const Words words = list_items(parts, " ");
-  return std::any_of(words.begin(), words.end(), [&](const std::string& part) { return has_part(text, part); });
+  return std::ranges::any_of(words, [&](const std::string& part) { return text.contains(part); });
 }
 
 inline std::string base_name(std::string_view path) { return std::string{path.substr(path.find_last_of("/\\") + 1)}; }
@@ -46,8 +46,7 @@ inline std::string program_name(std::string_view path) {
 
 /// Returns the name of a variable or option for messages. A malformed name may contain a password.
 inline std::string printable_name(const std::string& name) {
-  const bool is_name =
-      std::all_of(name.begin(), name.end(), [](char c) { return is_name_character(c) || c == '.' || c == '-'; });
+  const bool is_name = std::ranges::all_of(name, [](char c) { return is_name_character(c) || c == '.' || c == '-'; });
   return is_name ? name : "(malformed name)";
 }
 

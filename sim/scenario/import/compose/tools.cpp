@@ -1,6 +1,8 @@
 #include "sim/scenario/import/compose/tools.hpp"
 
-#include "core/base/has_element.hpp"
+#include <algorithm>
+#include <ranges>
+
 #include "sim/common/util/strings.hpp"
 
 namespace kafkasim::sim::compose {
@@ -83,7 +85,7 @@ class ToolCall {
     for (const std::string& name : list_items(names, " "))
       if (const auto option = options_.find(name); option != options_.end()) {
         taken_.insert(name);
-        values.insert(values.end(), option->second.begin(), option->second.end());
+        values.append_range(option->second);
       }
     return values;
   }
@@ -139,7 +141,7 @@ class ToolCall {
       std::vector<int>& replicas = topic.assignment.emplace_back();
       for (const std::string& id : list_items(partition, ":"))
         replicas.push_back(id == "0" ? 0 : parse_count(id, 1'000'000'000) == 0 ? -1 : parse_count(id, 1'000'000'000));
-      if (replicas.empty() || replicas.size() != topic.assignment[0].size() || has_element(replicas, -1)) {
+      if (replicas.empty() || replicas.size() != topic.assignment[0].size() || std::ranges::contains(replicas, -1)) {
         topic.assignment.clear();
         return imported_.omit(tool_ + " --replica-assignment", "not lists of broker ids with the same length");
       }
@@ -223,8 +225,8 @@ class ToolCall {
     if (has("--consumer") && resource != "transactional.id") names += resource == "topic" ? " read describe" : " read";
     if (!has("--operation --producer --consumer")) names = "all";
     const Words written = list_items(names, " ");
-    const std::set<std::string> distinct{written.begin(), written.end()};
-    return {distinct.begin(), distinct.end()};
+    const std::set<std::string> distinct{std::from_range, written};
+    return {std::from_range, distinct};
   }
 
   void add_acls() {
@@ -256,7 +258,7 @@ std::string tool_of(const std::string& word, bool is_first) {
   const bool is_known = has_word("kafka-topics kafka-configs kafka-acls rpk kcat kafkacat kafka-ready", name) ||
                         has_any_part(name, "-console-producer -console-consumer -perf-test mirror-maker") ||
                         has_word("connect-distributed connect-standalone", name);
-  const bool is_other = name.starts_with("kafka-") && (is_first || has_part(word, "bin/")) &&
+  const bool is_other = name.starts_with("kafka-") && (is_first || word.contains("bin/")) &&
                         !has_word("kafka-server-start kafka-run-class", name);
   return is_known || is_other ? printable_name(name) : "";
 }
@@ -266,9 +268,10 @@ std::string tool_of(const std::string& word, bool is_first) {
 bool read_tool_call(const ShellCall& call, const std::string& local_host, ImportedConfig& imported) {
   const Words& words = call.words;
   if (has_word("echo printf which command type test [ [[ grep chmod ls sed cp apk apt-get", words[0])) return false;
-  auto start = std::find_if(words.begin(), words.end(),
-                            [&](const std::string& word) { return !tool_of(word, &word == words.data()).empty(); });
-  if (start == words.end() && !(has_element(words, "--create") && has_element(words, "--topic"))) return false;
+  auto start = std::ranges::find_if(
+      words, [&](const std::string& word) { return !tool_of(word, &word == words.data()).empty(); });
+  if (start == words.end() && !(std::ranges::contains(words, "--create") && std::ranges::contains(words, "--topic")))
+    return false;
   const std::string tool = start == words.end() ? "kafka-topics" : tool_of(*start, true);
   if (start == words.end()) start = words.begin();  // a variable or an alias names the tool
   const bool changes = ToolCall{tool, {start + 1, words.end()}, local_host, imported}.read();

@@ -150,7 +150,7 @@ class BitnamiChart {
     if (config->is_list()) imported_.omit("a list of broker settings", "only a map or a text is imported");
     append_settings(config, node.settings);
     for (RawSetting& setting : settings_in_properties(config->text)) {
-      if (setting.value && setting.value->find("{{") != std::string::npos) setting.value.reset();
+      if (setting.value && setting.value->contains("{{")) setting.value.reset();
       node.settings.push_back(std::move(setting));
     }
   }
@@ -166,7 +166,7 @@ class BitnamiChart {
         continue;
       }
       std::string name = lower_case(written.substr(10));
-      std::replace(name.begin(), name.end(), '_', '.');
+      std::ranges::replace(name, '_', '.');
       const Node* text = entry->find("value");
       node.settings.push_back({name, text == nullptr ? std::nullopt : known_text(*text), written});
     }
@@ -200,7 +200,7 @@ class BitnamiChart {
                            : is_among(given, "sasl_tls sasl_ssl") ? "SASL_SSL"
                            : is_among(given, "tls mtls ssl")      ? "SSL"
                                                                   : nullptr;
-    std::replace(path.begin(), path.end(), '/', '.');
+    std::ranges::replace(path, '/', '.');
     if (protocol != nullptr)
       node.settings.push_back({"security.inter.broker.protocol", protocol, ""});
     else if (given != "plaintext")

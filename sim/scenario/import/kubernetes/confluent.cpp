@@ -7,9 +7,8 @@ namespace kafkasim::sim::kubernetes {
 namespace {
 
 std::string confluent_cluster_name(const Resources& resources, const std::string& name, const std::string& space) {
-  const auto namesakes = std::count_if(resources.begin(), resources.end(), [&](const Resource& other) {
-    return other.kind == "Kafka" && other.name == name;
-  });
+  const auto namesakes = std::ranges::count_if(
+      resources, [&](const Resource& other) { return other.kind == "Kafka" && other.name == name; });
   return namesakes > 1 && !space.empty() ? space + "/" + name : name;
 }
 
@@ -97,7 +96,7 @@ void read_confluent(const Resources& resources, ImportedConfig& imported) {
     imported.place = resource.place();
     if (resource.kind == "KafkaTopic")
       read_confluent_topic(resources, resource, imported);
-    else if (resource.kind != "Kafka" && std::find(used.begin(), used.end(), &resource) == used.end())
+    else if (resource.kind != "Kafka" && !std::ranges::contains(used, &resource))
       imported.omit("kind: " + resource.kind, "no Kafka resource in the files uses it");
   }
 }

@@ -53,7 +53,7 @@ class HelmSetReader {
 
   std::string take_until(std::string_view ends) {
     std::string text;
-    for (; !rest_.empty() && ends.find(rest_.front()) == std::string_view::npos; rest_.remove_prefix(1)) {
+    for (; !rest_.empty() && !ends.contains(rest_.front()); rest_.remove_prefix(1)) {
       if (!ends.empty() && rest_.size() > 1) take('\\');
       text += rest_.front();
     }
@@ -123,7 +123,7 @@ void add_helm_option(const std::string& option, const std::string& value, HelmCo
     const std::string number = value.substr(std::min(value.find_first_of("0123456789"), value.size()));
     command.chart = parse_count(number.substr(0, number.find('.')));
   } else if (option == "--repo") {
-    command.names_bitnami = command.names_bitnami || has_part(value, "bitnami");
+    command.names_bitnami = command.names_bitnami || value.contains("bitnami");
   } else if (is_among(option, "--set* -f --values --version --post-renderer --reuse-values")) {
     command.unread.push_back(option);
   }
@@ -150,7 +150,7 @@ std::optional<HelmCommand> read_helm_call(const compose::Words& words, const std
   }
   if (operands.size() < 2 || !is_among(operands[0], "install upgrade template")) return std::nullopt;
   const std::string& chart = operands[std::min<std::size_t>(2, operands.size() - 1)];
-  command.names_bitnami = command.names_bitnami || has_part(chart, "bitnami");
+  command.names_bitnami = command.names_bitnami || chart.contains("bitnami");
   if (operands.size() > 3) command.unread.emplace_back("further arguments");
   if (compose::base_name(chart) != "kafka") return std::nullopt;
   return command;
@@ -159,13 +159,13 @@ std::optional<HelmCommand> read_helm_call(const compose::Words& words, const std
 }  // namespace
 
 std::vector<HelmCommand> helm_commands(const InputFile& file) {
-  if (!has_part(file.text, "helm") || is_among(file.extension, ".yaml .yml .json .properties")) return {};
+  if (!file.text.contains("helm") || is_among(file.extension, ".yaml .yml .json .properties")) return {};
   Container script;
   script.command = {"sh", "-c", file.text};
   std::vector<HelmCommand> commands;
   for (const compose::ShellCall& call : compose::trace_container(script).calls) {
-    const auto helm = std::find_if(call.words.begin(), call.words.end(),
-                                   [](const std::string& word) { return compose::base_name(word) == "helm"; });
+    const auto helm =
+        std::ranges::find_if(call.words, [](const std::string& word) { return compose::base_name(word) == "helm"; });
     if (helm == call.words.end() || call.words.front() == "echo") continue;
     if (auto command = read_helm_call({std::next(helm), call.words.end()}, file.path))
       commands.push_back(std::move(*command));

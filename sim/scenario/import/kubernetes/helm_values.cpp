@@ -13,7 +13,7 @@ namespace {
 
 bool has_any(const Node* values, std::string_view paths) {
   const std::vector<std::string> list = list_items(paths, " ");
-  return std::any_of(list.begin(), list.end(), [&](const std::string& path) { return at(values, path) != nullptr; });
+  return std::ranges::any_of(list, [&](const std::string& path) { return at(values, path) != nullptr; });
 }
 
 bool has_variable(const Node& values, std::string_view patterns) {
@@ -33,16 +33,15 @@ bool has_foreign_key(const Node& values) {
       "metrics provisioning kraft* zookeeper* clusterId usePasswordFiles replicaCount min* persistence resources* "
       "*Probe pod* node* affinity tolerations topologySpreadConstraints *SecurityContext containerPorts host* "
       "*ClassName schedulerName updateStrategy *Seconds pdb command args lifecycleHooks enabled allow* superUsers";
-  return std::any_of(values.fields.begin(), values.fields.end(),
-                     [&](const Field& field) { return !is_among(field.key, kKeys); });
+  return std::ranges::any_of(values.fields, [&](const Field& field) { return !is_among(field.key, kKeys); });
 }
 
 // `is_kafka` says that something other than the keys shows that the chart is for Kafka.
 bool has_bitnami_keys(const Node& values, bool is_kafka) {
   const std::string image = text_at(&values, "image/repository");
   // A private registry can give the image any name, so only the name of another product counts against it.
-  const bool is_bitnami = image.find("bitnami/") != std::string::npos || image.starts_with("bitnamilegacy/");
-  const bool names_kafka = image.substr(image.rfind('/') + 1).find("kafka") != std::string::npos;
+  const bool is_bitnami = image.contains("bitnami/") || image.starts_with("bitnamilegacy/");
+  const bool names_kafka = image.substr(image.rfind('/') + 1).contains("kafka");
   if (is_among(image, "*-ui *-connect *-exporter *-manager *-rest *-proxy *-registry *-operator *-bridge") ||
       (is_bitnami && !names_kafka))
     return false;
@@ -122,30 +121,31 @@ bool is_helm_values(const Node& document, const InputFile& file) {
   const Node& values = chart_values(document);
   if (has_bitnami_keys(values, true) || has_other_chart_keys(values)) return true;
   // An umbrella chart can give its dependencies any names.
-  if (std::any_of(document.fields.begin(), document.fields.end(), [](const Field& field) {
+  if (std::ranges::any_of(document.fields, [](const Field& field) {
         return has_any(&field.value, "imageTag imagePullPolicy configurationOverrides replicaCount kafka/image");
       }))
     return true;
   // A file that overrides another one may have only keys that every chart has.
   return has_any(&values, "replicaCount broker/persistence persistence/size image/tag extraEnvVars") ||
-         (file.name.find("values") != std::string::npos &&
+         (file.name.contains("values") &&
           has_any(&values, "controller broker config resources listeners persistence provisioning"));
 }
 
 void read_helm_values(const InputFiles& files, ImportedConfig& imported) {
   if (files.empty()) return;
   Node merged;
-  std::string place;
+  std::vector<std::string> paths;
   bool is_named_kafka = false;
   std::vector<HelmCommand> commands;
   for (const InputFile* file : files) {
-    place += (place.empty() ? "" : ", ") + file->path;
-    is_named_kafka = is_named_kafka || file->path.find("kafka") != std::string::npos;
+    paths.push_back(file->path);
+    is_named_kafka = is_named_kafka || file->path.contains("kafka");
     const std::vector<HelmCommand> own = helm_commands(*file);
-    commands.insert(commands.end(), own.begin(), own.end());
+    commands.append_range(own);
     for (const Node& document : file->documents)
       if (document.is_map() && own.empty()) merge_values(merged, document);
   }
+  const std::string place = joined(paths, ", ");
   imported.place = place;
   if (commands.size() > 1) imported.omit("further calls of helm for Kafka", "only the last one is imported");
   const HelmCommand command = commands.empty() ? HelmCommand{} : commands.back();
@@ -181,8 +181,7 @@ bool read_helm_release(const Resource& resource, ImportedConfig& imported) {
     if (parsed.broken_line > 0) return false;
     for (const Node& document : parsed.documents) merge_values(values, document);
   }
-  const bool names_bitnami =
-      (text_at(source, "repoURL") + text_at(source, "sourceRef/name")).find("bitnami") != std::string::npos;
+  const bool names_bitnami = (text_at(source, "repoURL") + text_at(source, "sourceRef/name")).contains("bitnami");
   if (has_other_chart_keys(values) || !(names_bitnami || has_bitnami_keys(values, true))) return false;
   list_other_keys(holder, "", "chart values valuesObject",
                   "interval releaseName *Namespace install upgrade timeout dependsOn", imported);

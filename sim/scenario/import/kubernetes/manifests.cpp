@@ -90,7 +90,7 @@ void list_resource(const Resource& resource, bool has_nodes, ImportedConfig& imp
 
 bool is_kubernetes_file(const InputFile& file) {
   if (!kubernetes::helm_commands(file).empty()) return true;
-  return std::any_of(file.documents.begin(), file.documents.end(), [&](const Node& document) {
+  return std::ranges::any_of(file.documents, [&](const Node& document) {
     return kubernetes::is_resource(document) || kubernetes::is_helm_values(document, file);
   });
 }
@@ -101,7 +101,7 @@ void read_kubernetes_files(const InputFiles& files, ImportedConfig& imported) {
   InputFiles values;
   for (const InputFile* file : files) {
     imported.place = file->path;
-    if (std::none_of(file->documents.begin(), file->documents.end(), is_resource))
+    if (std::ranges::none_of(file->documents, is_resource))
       values.push_back(file);
     else
       for (const Node& document : file->documents) collector.add_document(document);

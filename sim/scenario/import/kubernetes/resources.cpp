@@ -55,15 +55,14 @@ bool flag_of(const Node* node, bool fallback) {
 
 bool is_among(std::string_view name, std::string_view patterns) {
   const std::vector<std::string> list = list_items(patterns, " ");
-  return std::any_of(list.begin(), list.end(), [name](std::string_view pattern) {
+  return std::ranges::any_of(list, [name](std::string_view pattern) {
     if (pattern.ends_with('*')) return name.starts_with(pattern.substr(0, pattern.size() - 1));
     return pattern.starts_with('*') ? name.ends_with(pattern.substr(1)) : name == pattern;
   });
 }
 
 std::optional<std::string> known_text(const Node& value) {
-  if (!value.is_text() || value.text.find("${") != std::string::npos || value.text.find("{{") != std::string::npos)
-    return std::nullopt;
+  if (!value.is_text() || value.text.contains("${") || value.text.contains("{{")) return std::nullopt;
   return value.text;
 }
 
@@ -124,9 +123,10 @@ void assume_three_racks(std::size_t first, ImportedConfig& imported) {
 
 void add_topic(ImportedTopic topic, const Node* config, ImportedConfig& imported) {
   for (const Field& field : fields_of(config)) {
-    std::string joined;
-    for (const Node& item : field.value.items) joined += (joined.empty() ? "" : ",") + item.text;
-    imported.add_setting(Section::topic, field.key, field.value.is_list() ? joined : known_text(field.value), field.key,
+    std::vector<std::string> items;
+    for (const Node& item : field.value.items) items.push_back(item.text);
+    const std::string list = joined(items, ",");
+    imported.add_setting(Section::topic, field.key, field.value.is_list() ? list : known_text(field.value), field.key,
                          topic.config);
   }
   topic.place = imported.place;

@@ -206,8 +206,9 @@ class StrimziCluster {
     node.name = pool.name;
     node.count = pod_count(pool.at("spec/replicas"), "spec.replicas", 1, imported_);
     if (node.count == 0) return imported_.omit(pool.place(), "it has no pods", OmissionKind::unused);
-    std::string roles;
-    for (const Node& role : items_of(pool.at("spec/roles"))) roles += (roles.empty() ? "" : ",") + role.text;
+    std::vector<std::string> role_names;
+    for (const Node& role : items_of(pool.at("spec/roles"))) role_names.push_back(role.text);
+    const std::string roles = joined(role_names, ",");
     if (base_.zookeeper_servers == 0)
       node.settings.push_back({"process.roles", roles.empty() ? "broker" : roles, ""});
     else if (roles == "controller")
@@ -235,7 +236,7 @@ class StrimziOwners {
 
   std::string name_of(const Resource& kafka) const {
     const auto namesakes =
-        std::count_if(kafkas_.begin(), kafkas_.end(), [&](const Resource* other) { return other->name == kafka.name; });
+        std::ranges::count_if(kafkas_, [&](const Resource* other) { return other->name == kafka.name; });
     return namesakes > 1 && !kafka.space.empty() ? kafka.space + "/" + kafka.name : kafka.name;
   }
 

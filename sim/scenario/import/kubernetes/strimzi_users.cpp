@@ -32,8 +32,7 @@ std::string why_acls_are_unused(const Resource& user, const Resource* kafka) {
   if (is_blank(authorization)) return "the cluster has no authorization";
   const std::string principal = (user.text("spec/authentication/type").starts_with("tls") ? "CN=" : "") + user.name;
   const std::vector<Node>& supers = items_of(authorization->find("superUsers"));
-  const bool is_super =
-      std::any_of(supers.begin(), supers.end(), [&](const Node& name) { return name.text == principal; });
+  const bool is_super = std::ranges::any_of(supers, [&](const Node& name) { return name.text == principal; });
   return is_super ? "the user is a super user" : "";
 }
 

@@ -45,8 +45,7 @@ class WorkloadReader {
       if (resource.kind == "Service") imported_.omit("kind: Service", "", OmissionKind::deployment);
       if (resource.kind != "ConfigMap" || used_.contains(&resource)) continue;
       const std::vector<Field>& data = fields_of(resource.at("data"));
-      if (std::all_of(data.begin(), data.end(),
-                      [](const Field& field) { return is_among(field.key, kMonitoringFiles); }))
+      if (std::ranges::all_of(data, [](const Field& field) { return is_among(field.key, kMonitoringFiles); }))
         imported_.omit(resource.place(), "", OmissionKind::deployment);
       else
         imported_.omit("kind: ConfigMap", "not imported; if it has Kafka settings, import its data as a file");
@@ -132,8 +131,7 @@ class WorkloadReader {
     std::set<std::string> paths;
     for (const std::vector<std::string>* words : {&container.entrypoint, &container.command})
       for (std::string word : *words) {
-        std::replace_if(
-            word.begin(), word.end(), [](char c) { return c == '"' || c == '\'' || c == ';' || c == '\n'; }, ' ');
+        std::ranges::replace_if(word, [](char c) { return c == '"' || c == '\'' || c == ';' || c == '\n'; }, ' ');
         for (const std::string& path : list_items(word, " "))
           if (path.starts_with(folder + "/") && path.ends_with(".properties")) paths.insert(path);
       }
@@ -178,7 +176,7 @@ class WorkloadReader {
     const std::size_t nodes = imported_.nodes.size();
     if (!read_container(container, imported_))
       return imported_.omit(container.label, "", OmissionKind::possible_client);
-    used_.insert(referenced_.begin(), referenced_.end());
+    used_.insert_range(referenced_);
     for (const std::string& name : missing_)
       imported_.omit(name, "its data can hold Kafka settings, and it is not read");
     if (imported_.nodes.size() > nodes)
@@ -194,8 +192,9 @@ class WorkloadReader {
     for (const Resource& service : resources_) {
       const std::vector<Field>& selector = fields_of(service.at("spec/selector"));
       if (service.kind == "Service" && service.is_in(workload_->space) && !selector.empty() &&
-          std::all_of(selector.begin(), selector.end(),
-                      [&](const Field& label) { return text_of(find_below(labels, {label.key})) == label.value.text; }))
+          std::ranges::all_of(selector, [&](const Field& label) {
+            return text_of(find_below(labels, {label.key})) == label.value.text;
+          }))
         hosts.push_back(service.name);
     }
     return hosts;
@@ -203,11 +202,11 @@ class WorkloadReader {
 
   void describe_pods(ImportedNode& node, const Node* labels) {
     const std::vector<std::string> hosts = host_names(labels, node.count);
-    node.hosts.insert(node.hosts.end(), hosts.begin(), hosts.end());
+    node.hosts.append_range(hosts);
     const std::vector<Node>& claims = items_of(workload_->at("spec/volumeClaimTemplates"));
     const std::vector<Node>& volumes = items_of(pod_->find("volumes"));
-    node.ephemeral = claims.empty() && std::none_of(volumes.begin(), volumes.end(), [](const Node& volume) {
-                       return std::any_of(volume.fields.begin(), volume.fields.end(), [](const Field& field) {
+    node.ephemeral = claims.empty() && std::ranges::none_of(volumes, [](const Node& volume) {
+                       return std::ranges::any_of(volume.fields, [](const Field& field) {
                          return !is_among(field.key, "name emptyDir ephemeral configMap secret projected downwardAPI");
                        });
                      });
@@ -238,7 +237,7 @@ class WorkloadReader {
     const std::size_t first = imported_.nodes.size();
     // An init container often has the image and the variables of the broker, but it ends before the broker starts.
     for (const Node& container : items_of(pod_->find("initContainers")))
-      if (yaml_text(container).find("kafka-topics") != std::string::npos) read_pod_container(container, 1);
+      if (yaml_text(container).contains("kafka-topics")) read_pod_container(container, 1);
     imported_.nodes.resize(first);
     for (const Node& container : items_of(pod_->find("containers"))) read_pod_container(container, count);
     const Node* labels = at(pod, "metadata/labels");
@@ -247,7 +246,7 @@ class WorkloadReader {
       spaces_[i] = workload.space;
     }
     for (const Node& container : items_of(pod_->find("containers")))
-      if (workload.kind == "StatefulSet" && text_at(&container, "image").find("zookeeper") != std::string::npos)
+      if (workload.kind == "StatefulSet" && text_at(&container, "image").contains("zookeeper"))
         for (const std::string& host : host_names(labels, 0)) zookeepers_[{workload.space, host}] = count;
     if (workload.kind == "DaemonSet" && imported_.nodes.size() > first)
       imported_.omit("kind: DaemonSet", "the files do not give the number of pods; 1 is assumed");

@@ -56,11 +56,11 @@ std::string_view value_after(std::string_view text, std::string_view label, std:
 }
 
 std::string_view logged_group(std::string_view text) {
-  if (has_part(text, "groupId=")) return value_after(text, "groupId=", ",]");
-  if (has_part(text, "Group \"")) return value_after(text, "Group \"", "\"");
-  if (has_part(text, "% Group ")) return before(after(text, "% Group "), " rebalanced");
-  if (has_part(text, "] for group ")) return value_after(text, "] for group ", " \"");
-  if (!has_part(text, ": partitions ")) return "";
+  if (text.contains("groupId=")) return value_after(text, "groupId=", ",]");
+  if (text.contains("Group \"")) return value_after(text, "Group \"", "\"");
+  if (text.contains("% Group ")) return before(after(text, "% Group "), " rebalanced");
+  if (text.contains("] for group ")) return value_after(text, "] for group ", " \"");
+  if (!text.contains(": partitions ")) return "";
   // Spring begins its message with the group. In older releases, the name of the logger stands there.
   text = before(text, ": partitions ");
   text.remove_prefix(text.find_last_not_of(kNameLetters) + 1);  // kAbsent + 1 = 0
@@ -69,23 +69,23 @@ std::string_view logged_group(std::string_view text) {
 
 // Returns whether the line is part of an assignment. librdkafka logs the group and each partition in separate lines.
 bool read_partitions(std::string_view text, Statement& statement) {
-  if (has_part(text, kLibrdkafkaThread)) {
+  if (text.contains(kLibrdkafkaThread)) {
     Cursor cursor{after(text, kLibrdkafkaThread)};
     if (begins_with_any(cursor.rest(), "% [#]"))
-      return !has_part(text, "#producer") && take_partition(cursor, statement);
-    return cursor.take("Group \"") && has_part(text, "assign");
+      return !text.contains("#producer") && take_partition(cursor, statement);
+    return cursor.take("Group \"") && text.contains("assign");
   }
   bool has_list = false;
   for (const std::string_view label : kListLabels) {
     int lists = 0;
-    for (std::string_view rest = text; has_part(rest, label); rest = after(rest, label), ++lists) {
+    for (std::string_view rest = text; rest.contains(label); rest = after(rest, label), ++lists) {
       if (label == kMemberAssignment && lists > 0) statement.value += kNextMember;
       read_partition_list(after(rest, label), statement);
     }
     has_list = has_list || lists > 0;
-    if (label != kMemberAssignment || !has_part(text, "Finished assignment")) continue;
+    if (label != kMemberAssignment || !text.contains("Finished assignment")) continue;
     statement.fields["members"] = std::to_string(lists);
-    if (!has_part(text, ")}"))
+    if (!text.contains(")}"))
       statement.problem = "the assignment is incomplete; check the members and the partition count";
   }
   return has_list && (!statement.value.empty() || statement.problem.empty());
@@ -98,20 +98,20 @@ std::string note_client(const Statement& statement, const std::string& origin, G
   if (!instance.empty()) group.static_members.insert(origin + " " + name);
   if (instance.empty() && statement.fields.contains("instance")) group.has_dynamic_client = true;
   const std::string kind = value_in(statement.fields, "kind");
-  if (has_part(kind, kShareConsumer)) group.is_share = true;
-  if (has_part(kind, kNewConsumer)) group.has_new_protocol = true;
-  if (has_part(kind, kSpringContainer)) group.has_spring_container = true;
-  if (has_part(kind, kSpringBinder)) group.has_spring_binder = true;
+  if (kind.contains(kShareConsumer)) group.is_share = true;
+  if (kind.contains(kNewConsumer)) group.has_new_protocol = true;
+  if (kind.contains(kSpringContainer)) group.has_spring_container = true;
+  if (kind.contains(kSpringBinder)) group.has_spring_binder = true;
   return name.empty() ? "" : origin + " " + name;
 }
 
 void read_log_context(std::string_view text, Statement& statement) {
   std::string& kind = statement.fields["kind"];
-  if (has_part(text, "[ShareConsumer ")) kind += kShareConsumer;
-  if (has_part(text, "AsyncKafkaConsumer")) kind += kNewConsumer;
+  if (text.contains("[ShareConsumer ")) kind += kShareConsumer;
+  if (text.contains("AsyncKafkaConsumer")) kind += kNewConsumer;
   if (has_any(text, "-C-1]|ListenerContainer|ChannelBinder")) kind += kSpringContainer;
   if (has_any(text, "ChannelBinder|[container-0-C-1]|.container-0-C-1]")) kind += kSpringBinder;
-  if (!has_part(text, "clientId=")) return;
+  if (!text.contains("clientId=")) return;
   // The consumer names an instance id only if it has one.
   statement.fields["client"] = value_after(text, "clientId=", ",]");
   statement.fields["instance"] = value_after(text, "instanceId=", ",]");
@@ -124,7 +124,7 @@ std::optional<Statement> logged_assignment(std::string_view text) {
   if (Cursor cursor{text}; cursor.take("Member: %") && cursor.at_end()) return statement;
   const bool is_heading = has_any(text, "Updating assignment with|Reconciling assignment with");
   // Kafka Connect's workers log the same line with another prefix.
-  const bool names_assignor = has_part(after(after(text, "[Consumer "), "] Successfully "), "protocol='");
+  const bool names_assignor = after(after(text, "[Consumer "), "] Successfully ").contains("protocol='");
   if (!read_partitions(text, statement) && !is_heading && !names_assignor) return std::nullopt;
   if (names_assignor) statement.fields["protocol"] = value_after(text, "protocol='", "'");
   statement.name = logged_group(text);
@@ -133,7 +133,7 @@ std::optional<Statement> logged_assignment(std::string_view text) {
   if (const std::string_view thread = before(text, "-C-1]"); thread != text)
     statement.fields["client"] = thread.substr(thread.rfind('[') + 1);
   if (has_any(text, "[thrd:|% Group ")) statement.fields["library"] = "rdkafka";
-  if (is_heading || has_part(text, "COOPERATIVE"))
+  if (is_heading || text.contains("COOPERATIVE"))
     statement.fields["assignor"] = has_any(text, "local epoch|MembershipManager") ? "uniform" : "cooperative-sticky";
   return statement;
 }

@@ -81,7 +81,7 @@ std::string Cursor::take_list() {
 
 bool has_any(std::string_view text, std::string_view parts) {
   while (!parts.empty())
-    if (has_part(text, take_alternative(parts))) return true;
+    if (text.contains(take_alternative(parts))) return true;
   return false;
 }
 

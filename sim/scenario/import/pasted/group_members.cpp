@@ -1,6 +1,10 @@
 #include "sim/scenario/import/pasted/group_members.hpp"
 
 #include <algorithm>
+#include <ranges>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/group/assignor/assignor.hpp"
 #include "sim/common/util/strings.hpp"
@@ -18,8 +22,7 @@ Names topics_of(const Names& partitions) {
 }
 
 bool has_differences(const ByMember& topics) {
-  return std::any_of(topics.begin(), topics.end(),
-                     [&](const auto& own) { return own.second != topics.begin()->second; });
+  return std::ranges::any_of(topics, [&](const auto& own) { return own.second != topics.begin()->second; });
 }
 
 bool has_shared_topic(const ByMember& topics) {
@@ -52,7 +55,7 @@ class MemberImport {
     if (has_owners && !are_stated) return follow_owners();
     ByMember topics;
     for (const auto& [number, id] : ids_)
-      topics[number] = has_own_topics ? logged.at(id) : Names{client_.topics.begin(), client_.topics.end()};
+      topics[number] = has_own_topics ? logged.at(id) : Names{std::from_range, client_.topics};
     if (has_own_topics)
       set_topics(topics, !are_stated);
     else if (!are_stated && client_.instances > 1 && client_.topics.size() > 1)
@@ -77,9 +80,8 @@ class MemberImport {
   void set_static() {
     if (group_.static_members.empty()) return;
     const auto is_static = [this](const std::string& id) { return group_.static_members.contains(id); };
-    const bool lists_static = std::any_of(group_.members.begin(), group_.members.end(), is_static);
-    if (lists_static ? std::all_of(group_.members.begin(), group_.members.end(), is_static)
-                     : !group_.has_dynamic_client) {
+    const bool lists_static = std::ranges::any_of(group_.members, is_static);
+    if (lists_static ? std::ranges::all_of(group_.members, is_static) : !group_.has_dynamic_client) {
       client_.keys["static"] = "true";
       return;
     }
@@ -111,7 +113,7 @@ class MemberImport {
   void set_topics(const ByMember& topics, bool is_assumed) {
     client_.member_topics.resize(topics.size());
     for (const auto& [number, own] : topics)
-      client_.member_topics.at(static_cast<std::size_t>(id_in(number) - 1)).assign(own.begin(), own.end());
+      client_.member_topics.at(static_cast<std::size_t>(id_in(number) - 1)).assign_range(own);
     if (is_assumed)
       imported_.remark("The members of " + name_ +
                        " own different topics, so each is assumed to subscribe only to its own.");
@@ -121,21 +123,21 @@ class MemberImport {
   void drop_topics_without_owner() {
     Names used;
     for (const auto& [id, partitions] : group_.owned) used.merge(topics_of(partitions));
-    for (const auto& [id, topics] : group_.subscribed) used.insert(topics.begin(), topics.end());
+    for (const auto& [id, topics] : group_.subscribed) used.insert_range(topics);
     std::vector<std::string> kept, dropped;
     for (const std::string& topic : client_.topics) (used.contains(topic) ? kept : dropped).push_back(topic);
     if (dropped.empty()) return;
     client_.topics = kept;
-    imported_.remark("No member of " + name_ + " owns a partition of " + joined(dropped, ", ") +
-                     ", so none is assumed to subscribe to " + (dropped.size() == 1 ? "it." : "them."));
+    imported_.remark(fmt::format("No member of {} owns a partition of {}, so none is assumed to subscribe to {}", name_,
+                                 fmt::join(dropped, ", "), dropped.size() == 1 ? "it." : "them."));
   }
 
   // Null for the assignors of the consumer protocol, whose result depends on random member ids.
   decltype(core::Assignor::assign) assignor() const {
     if (value_in(client_.config, "group.protocol") == "consumer") return nullptr;
     const std::string first = lower_case(before(value_in(client_.config, "partition.assignment.strategy"), ","));
-    if (has_part(first, "sticky")) return client_.librdkafka ? core::assign_librdkafka_sticky : core::assign_sticky;
-    return has_part(first, "roundrobin") ? core::assign_round_robin : core::assign_range;
+    if (first.contains("sticky")) return client_.librdkafka ? core::assign_librdkafka_sticky : core::assign_sticky;
+    return first.contains("roundrobin") ? core::assign_round_robin : core::assign_range;
   }
 
   // Whether the members get the sets of partitions in the text, if they subscribe to these topics.
@@ -169,7 +171,7 @@ class MemberImport {
 
   // A member without partitions probably subscribes to topics that have more members than partitions.
   ByMember owned_topics() const {
-    const Names of_group{client_.topics.begin(), client_.topics.end()};
+    const Names of_group{std::from_range, client_.topics};
     Names full = of_group;
     for (const auto& [id, partitions] : group_.owned) {
       Names seen;
@@ -196,7 +198,7 @@ class MemberImport {
     const bool has_pattern = client_.keys.contains("pattern");
     if (!has_pattern) drop_topics_without_owner();
     ByMember equal;
-    for (const auto& [number, id] : ids_) equal[number] = {client_.topics.begin(), client_.topics.end()};
+    for (const auto& [number, id] : ids_) equal[number] = {std::from_range, client_.topics};
     const ByMember own = owned_topics();
     const bool may_differ = !has_pattern && has_differences(own);
     const bool is_equal = !has_differences(group_.subscribed) && reproduces(equal);

@@ -19,7 +19,7 @@ constexpr std::string_view kGroupStates = " Empty Dead Stable PreparingRebalance
 constexpr std::string_view kOffsetColumns =
     "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID ";
 
-bool is_among(std::string_view word, std::string_view words) { return has_part(words, " " + std::string{word} + " "); }
+bool is_among(std::string_view word, std::string_view words) { return words.contains(" " + std::string{word} + " "); }
 
 // Kafka 0.9 separates the cells with commas, and Markdown with bars.
 std::string take_cell(Cursor& cursor, std::string_view column) {
@@ -27,9 +27,9 @@ std::string take_cell(Cursor& cursor, std::string_view column) {
   std::string cell;
   // A long consumer id of older releases touches the host. The id itself can have slashes, too.
   const std::string_view word = before(cursor.rest(), " ");
-  const bool touches_host = column == "CONSUMER-ID" && !has_part(before(after(cursor.rest(), " "), " "), "/") &&
-                            !has_part(word.substr(word.rfind('/') + 1), "-");
-  for (auto slashes = std::count(word.begin(), word.end(), '/'); touches_host && slashes > 1; --slashes) {
+  const bool touches_host = column == "CONSUMER-ID" && !before(after(cursor.rest(), " "), " ").contains("/") &&
+                            !word.substr(word.rfind('/') + 1).contains("-");
+  for (auto slashes = std::ranges::count(word, '/'); touches_host && slashes > 1; --slashes) {
     cell += cursor.take_until("/") + "/";
     cursor.take("/");
   }
@@ -51,7 +51,7 @@ bool fits_column(std::string_view cell, std::string_view column) {
   if (is_among(column, kNumberColumns)) return consists_of(cell, "0123456789-") || cell == "unknown";
   if (column == "(ID)") return Cursor{cell}.take("(%)");
   if (column.ends_with("ASSIGNMENT")) return cell.ends_with(')') || Cursor{cell}.take("%:#");
-  return !cell.empty() && !has_part(cell, "=");
+  return !cell.empty() && !cell.contains("=");
 }
 
 // A member id begins with the client id, which can have spaces. The row repeats those words after the host.
@@ -60,7 +60,7 @@ std::size_t spaces_in_member_id(Cursor cursor) {
   std::vector<std::string> words;
   while (words.size() < kMostWords && !cursor.at_end()) words.push_back(take_cell(cursor, ""));
   for (std::size_t client = 2; client < words.size(); ++client) {
-    if (!has_part(words[client - 1], "/")) continue;
+    if (!words[client - 1].contains("/")) continue;
     std::size_t spaces = 0;
     while (client + spaces + 1 < words.size() && words[spaces] == words[client + spaces]) ++spaces;
     if (words[spaces].starts_with(words[client + spaces] + "-")) return spaces;
@@ -71,9 +71,9 @@ std::size_t spaces_in_member_id(Cursor cursor) {
 // The id of a static member does not repeat the client id. That cell then ends before the number of partitions.
 std::size_t spaces_in_client_id(Cursor cursor, const Settings& cells) {
   const std::string member = value_in(cells, "CONSUMER-ID");
-  if (member.starts_with(take_cell(cursor, "")) && has_part(member, " "))
-    return static_cast<std::size_t>(std::count(member.begin(), member.end(), ' '));
-  if (!cells.contains("GROUP-INSTANCE-ID") || !has_part(value_in(cells, "HOST"), "/")) return 0;
+  if (member.starts_with(take_cell(cursor, "")) && member.contains(" "))
+    return static_cast<std::size_t>(std::ranges::count(member, ' '));
+  if (!cells.contains("GROUP-INSTANCE-ID") || !value_in(cells, "HOST").contains("/")) return 0;
   std::size_t spaces = 0;
   while (!cursor.at_end() && id_in(take_cell(cursor, "")) < 0) ++spaces;
   return spaces;
@@ -172,7 +172,7 @@ Kind read_table_row(Cursor& cursor, const Preceding& preceding, Statement& state
   // `grep` removes the header. A complete row of offsets is still unambiguous.
   for (const std::string_view columns : {after(kOffsetColumns, " "), kOffsetColumns})
     if (take_row(cursor, columns, 0, statement)) {
-      const bool has_host = !statement.fields.contains("HOST") || has_part(statement.fields["HOST"], "/");
+      const bool has_host = !statement.fields.contains("HOST") || statement.fields["HOST"].contains("/");
       return has_host && statement.problem.empty() && statement.fields.contains("PARTITION") ? Kind::table_row
                                                                                              : Kind::unread;
     }
@@ -210,7 +210,7 @@ std::string collect_row(const Settings& cells, const std::string& group_name, in
     return "the assignment does not name its topics";
   if (has_member && !owned.empty()) {
     if (std::exchange(group.owned_table, table) != table) group.owned.clear();
-    group.owned[member].insert(owned.begin(), owned.end());
+    group.owned[member].insert_range(owned);
   }
   return warning;
 }

@@ -41,8 +41,7 @@ std::string without_markup(std::string_view line) {
     line = after(line, "\t");
   if (consists_of(trimmed(before(after(line, "```"), "\r")), "abcdefghijklmnopqrstuvwxyz")) line = before(line, "```");
   std::string text;
-  for (; has_part(line, "\x1b[");
-       line.remove_prefix(std::min(line.find_first_not_of("0123456789;") + 1, line.size()))) {
+  for (; line.contains("\x1b["); line.remove_prefix(std::min(line.find_first_not_of("0123456789;") + 1, line.size()))) {
     text += before(line, "\x1b[");
     line = after(line, "\x1b[");
   }
@@ -50,7 +49,7 @@ std::string without_markup(std::string_view line) {
   if (has_any(text, R"(\n\t|\n"|":")"))
     for (const auto& [escape, plain] : kJsonEscapes) text = with_all_replaced(text, escape, plain);
   for (const auto& [markup, plain] : kMarkup)
-    if (has_part(text, markup)) text = with_all_replaced(text, markup, plain);
+    if (text.contains(markup)) text = with_all_replaced(text, markup, plain);
   return text;
 }
 
@@ -60,8 +59,8 @@ bool take_source(Cursor& cursor, std::string& source) {
   const std::string_view text = cursor.rest();
   if (text.starts_with("[pod/")) return cursor.take("*", &source);
   const std::string_view name = trimmed(before(text, "|"));
-  if (!has_part(text, "|") || !consists_of(name, kSettingLetters) || name.front() < 'a' ||
-      std::count(text.begin(), text.end(), '|') >= kBarsOfTable || is_known_setting(name))
+  if (!text.contains("|") || !consists_of(name, kSettingLetters) || name.front() < 'a' ||
+      std::ranges::count(text, '|') >= kBarsOfTable || is_known_setting(name))
     return false;
   source = name;
   cursor.take_until("|");
@@ -101,7 +100,7 @@ std::vector<std::string> possible_labels(std::string_view text) {
   constexpr std::size_t kMostWords = 3;
   std::vector<std::string> labels;
   std::string label;
-  for (std::size_t words = 0; words < kMostWords && has_part(text, " "); ++words, text = after(text, " ")) {
+  for (std::size_t words = 0; words < kMostWords && text.contains(" "); ++words, text = after(text, " ")) {
     const std::string_view word = before(text, " ");
     if (!consists_of(word, kSettingLetters) || word.front() < 'a') break;
     label.append(word).append(" ");
@@ -149,7 +148,7 @@ std::vector<Line> cleaned_lines(std::string_view text) {
   std::vector<Line> lines;
   std::map<std::string, int> sources{{"", 0}};
   std::string source;
-  for (const std::string_view end = has_part(text, "\n") ? "\n" : "\r"; !text.empty(); text = after(text, end)) {
+  for (const std::string_view end = text.contains("\n") ? "\n" : "\r"; !text.empty(); text = after(text, end)) {
     Line& line = lines.emplace_back();
     line.text = without_markup(before(text, end));
     constexpr std::size_t kTabWidth = 8;
@@ -180,7 +179,7 @@ std::string without_quotation(std::string text) {
 
 std::string with_single_spaces(std::string_view text) {
   std::string result;
-  for (text = trimmed(text); has_part(text, "  "); text = Cursor{after(text, "  ")}.rest())
+  for (text = trimmed(text); text.contains("  "); text = Cursor{after(text, "  ")}.rest())
     result.append(before(text, "  ")).append(" ");
   return result.append(text);
 }
@@ -192,8 +191,7 @@ bool has_prompt(std::string_view text) {
   if (begins_with_any(text, "\u276f|\u279c|PS %:|C:\\|D:\\|bash-%$|sh-%$")) return true;
   const std::size_t end = text.find_first_of("$#%");
   const std::string_view prompt = text.substr(0, end);
-  return end != kAbsent && before(text.substr(end), " ").size() == 1 && has_any(prompt, "@|~") &&
-         !has_part(prompt, "=");
+  return end != kAbsent && before(text.substr(end), " ").size() == 1 && has_any(prompt, "@|~") && !prompt.contains("=");
 }
 
 bool is_command(std::string_view text) {
@@ -211,13 +209,13 @@ bool is_noise(std::string_view text) {
       has_any(text, kLogLevels) || begins_with_any(text, "(org.|(kafka.|(io.|[org.%]|{\"log\":|\",|\"}");
   if (is_logged || begins_with_any(text, kRoutineLines)) return !resembles_output(text);
   if (consists_of(text, " .,=_|()'`/\\")) return true;  // a banner, such as that of Spring Boot
-  return is_punctuation(text) || (text.ends_with("Config)") && has_part(text, " (") && is_prefix(before(text, " (")));
+  return is_punctuation(text) || (text.ends_with("Config)") && text.contains(" (") && is_prefix(before(text, " (")));
 }
 
 bool is_prefix(std::string_view text) {
   if (is_punctuation(text)) return true;
   if (text.starts_with('#') || resembles_output(text)) return false;
-  if (has_any(text, kLogLevels) || has_part(":|]-\"", text.substr(text.size() - 1))) return true;
+  if (has_any(text, kLogLevels) || std::string_view{":|]-\""}.contains(text.substr(text.size() - 1))) return true;
   for (; !text.empty(); text = after(text, " "))
     if (begins_with_any(text, "#:#:#|[#:#:#|stdout F|stderr F|[%/")) return true;
   return false;
@@ -230,7 +228,7 @@ bool is_known_setting(std::string_view name) {
 }
 
 bool assigns_setting(std::string_view text, std::string_view sign) {
-  for (; has_part(text, sign); text = after(text, sign)) {
+  for (; text.contains(sign); text = after(text, sign)) {
     const std::string_view left = trimmed(before(text, sign));
     const std::string_view name = left.substr(left.find_last_not_of(kSettingLetters) + 1);  // kAbsent + 1 = 0
     if (has_any(name, ".|acks|retries") && is_known_setting(name) && !is_deployment_setting(name)) return true;

@@ -36,7 +36,7 @@ bool is_blank_line(std::string_view line) { return line.find_first_not_of(" \t\r
 void add_message_line(std::string_view line, int number, Message& message) {
   std::vector<CodeBlock>& blocks = message.blocks;
   const auto is_in_block = [&] { return !blocks.empty() && !blocks.back().is_closed; };
-  if (line.starts_with(kFence) && !has_part(after(line, kFence), kFence)) {
+  if (line.starts_with(kFence) && !after(line, kFence).contains(kFence)) {
     if (is_in_block())
       blocks.back().is_closed = true;
     else if (blocks.size() < kMostCodeBlocks)
@@ -55,7 +55,7 @@ void add_message_line(std::string_view line, int number, Message& message) {
 // Inline code may begin on the first line of a file and end on the last one.
 std::string_view without_single_backtick(std::string_view line) {
   line = before(line, "\r");
-  if (std::count(line.begin(), line.end(), '`') != 1) return line;
+  if (std::ranges::count(line, '`') != 1) return line;
   if (line.starts_with('`')) return line.substr(1);
   return line.ends_with('`') ? before(line, "`") : line;
 }
@@ -63,7 +63,7 @@ std::string_view without_single_backtick(std::string_view line) {
 // A line above an indented line may be the rest of a value, so it stays in the file.
 bool is_outside_yaml(std::string_view line, std::string_view next) {
   if (is_blank_line(line) || (next.starts_with(' ') && !is_blank_line(next))) return false;
-  return !has_part(" \t#-.]}\"'%", line.substr(0, 1)) && !before(line, " ").ends_with(':') &&
+  return !std::string_view{" \t#-.]}\"'%"}.contains(line.substr(0, 1)) && !before(line, " ").ends_with(':') &&
          !begins_with_any(line, "{{|% :");
 }
 
@@ -96,7 +96,7 @@ Message split_message(const std::string& path, const std::string& text, Statemen
   message.text = without_stated_versions(path, text, statements, found);
   // A script may write Markdown itself.
   if (text.starts_with("#!") || path.ends_with(".sh")) return message;
-  if (!has_part(text, kFence)) {
+  if (!text.contains(kFence)) {
     if (may_have_text_around_yaml(path, text)) find_yaml_blocks(message);
     return message;
   }

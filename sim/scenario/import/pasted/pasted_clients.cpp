@@ -1,5 +1,6 @@
 // Imports the clients that logs and kafka-consumer-groups show.
 #include <algorithm>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -121,8 +122,7 @@ class ClientImport {
     if (group.is_share) client.keys["share"] = "true";
     if (group.has_spring_container && !group.is_share) add_spring_container(client, group);
     if (!group.patterns.empty()) set_pattern(client, group);
-    if (!group.topics.empty() && !client.keys.contains("pattern"))
-      client.topics.assign(group.topics.begin(), group.topics.end());
+    if (!group.topics.empty() && !client.keys.contains("pattern")) client.topics.assign_range(group.topics);
     if (!group.manual_partitions.empty() && assign_partitions(client, group)) return;
     const int members = count_members(client, group);
     if (members > 0) client.instances = members;
@@ -155,7 +155,7 @@ class ClientImport {
     std::set<std::string> parts = group.patterns;
     for (const auto& [member, topics] : group.subscribed)
       for (const std::string& topic : topics) parts.insert(with_all_replaced(topic, ".", "\\."));
-    client.keys["pattern"] = joined({parts.begin(), parts.end()}, "|");
+    client.keys["pattern"] = joined(parts, "|");
     client.topics.clear();
     if (parts.size() > 1)
       imported_.remark("The members of group " + client.name +
@@ -168,7 +168,7 @@ class ClientImport {
       imported_.omit("assign() in group " + client.name, "the scenario has only the members that subscribe");
       return false;
     }
-    client.assigned = {group.manual_partitions.begin(), group.manual_partitions.end()};
+    client.assigned = {std::from_range, group.manual_partitions};
     if (client.instances > 1)
       imported_.remark("Several consumers call assign(). In the scenario, one consumer reads all their partitions.");
     client.instances = 1;

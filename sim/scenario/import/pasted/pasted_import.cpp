@@ -155,8 +155,7 @@ class ClusterImport {
   }
 
   void add_topic(const std::string& name, const Topic& found) {
-    for (const auto& [partition, replicas] : found.assignment)
-      imported_.broker_ids.insert(replicas.begin(), replicas.end());
+    for (const auto& [partition, replicas] : found.assignment) imported_.broker_ids.insert_range(replicas);
     if (found.has_shrunk_isr)
       imported_.remark("Some replicas are out of sync. In the scenario, all are in sync at first.");
     if (add_internal_topic(name, found)) return;
@@ -203,12 +202,12 @@ Settings changed_settings(Section section, const Settings& listed, Release relea
   Settings changed;
   for (const auto& [name, value] : listed) {
     if (value.empty() || value == kUnlimitedRate || value.ends_with(".DefaultPartitioner")) continue;
-    if (has_part(kDefaultsOfOlderClients, " " + name + "=" + value + " ")) continue;
+    if (kDefaultsOfOlderClients.contains(" " + name + "=" + value + " ")) continue;
     const std::string text = name == "acks" && value == "-1" ? "all" : value;
     const KafkaSetting* setting = find_setting(section, name);
     const bool is_default =
         setting != nullptr && lower_case(text) == lower_case(setting_in(release, *setting).fallback);
-    if (has_part(kLayoutSettings, " " + name + " ") || (!is_default && !concerns_deployment(section, name)))
+    if (kLayoutSettings.contains(" " + name + " ") || (!is_default && !concerns_deployment(section, name)))
       changed[name] = text;
   }
   return changed;

@@ -130,7 +130,7 @@ class Collector {
         return kUsed;
       case Kind::table_row:
         return collect_row(statement.fields, under_.group.empty() ? option("--group") : under_.group, table_,
-                           has_part(under_.command, "kafka-share-groups"), found_);
+                           under_.command.contains("kafka-share-groups"), found_);
       case Kind::group_notice:
         under_.group = statement.name;
         under_.has_table = false;
@@ -139,7 +139,7 @@ class Collector {
       case Kind::log_header:
         return add_log_header(statement);
       case Kind::logged_setting:
-        if (has_part(under_.command, ".properties") && has_any(under_.command, "cat |grep "))
+        if (under_.command.contains(".properties") && has_any(under_.command, "cat |grep "))
           return add_property(statements);
         return add_logged_setting(statements);
       case Kind::version:
@@ -259,8 +259,8 @@ class Collector {
     std::string type = option("--entity-type");
     std::string name = option("--entity-name") + option("--topic") + option("--broker");
     const bool is_named = !name.empty() || has_any(under_.command, "--entity-default|--broker-defaults");
-    if (has_part(under_.command, "--topic")) type = "topic";
-    if (has_part(under_.command, "--broker")) type = "broker";
+    if (under_.command.contains("--topic")) type = "topic";
+    if (under_.command.contains("--broker")) type = "broker";
     if (type.empty())
       type = section_name(likely_section(statements, {Section::topic, Section::broker}).value_or(Section::topic));
     if (name.empty() && type.starts_with("topic"))
@@ -360,11 +360,11 @@ class Collector {
       warn(statement, "read as a part of the log above");
       return add_logged_setting(statements);
     }
-    if (has_part(under_.command, "kafka-configs")) warn(statement, infer_entity(statements));
+    if (under_.command.contains("kafka-configs")) warn(statement, infer_entity(statements));
     if (under_.entity != nullptr && !under_.has_synonyms && belongs_to(under_.entity_section, statement.name))
       return add_to_entity(statement, &Config::set);
     const std::string_view path = before(under_.command, ".properties");
-    const bool is_named = path.size() < under_.command.size() && !has_part(under_.command, " --describe");
+    const bool is_named = path.size() < under_.command.size() && !under_.command.contains(" --describe");
     if (!std::exchange(under_.in_file, true)) {
       const std::string name{path.substr(path.find_last_not_of(kNameLetters) + 1)};  // kAbsent + 1 = 0
       found_.files.push_back({path_, "", is_named ? name + ".properties" : "the pasted text", ".properties", {}});

@@ -44,7 +44,7 @@ std::string_view take_statements(std::string_view text, Reading& reading) {
     // A property has its own line. After another statement, such text is the rest of a list.
     if (statement.kind == Kind::unread || (statement.kind == Kind::property && !reading.statements.empty())) break;
     if (statement.kind == Kind::table_header) reading.table = {statement.value, list_items(reading.prefix, " ").size()};
-    if (statement.kind == Kind::command && has_part(statement.value, "kafka-")) reading.table = {};
+    if (statement.kind == Kind::command && statement.value.contains("kafka-")) reading.table = {};
     reading.statements.push_back(std::move(statement));
     text = cursor.rest();
   }
@@ -67,7 +67,7 @@ bool take_caption(std::string_view text, Reading& reading) {
       !has_any(words, " config| setting|properties") || (!words.ends_with(':') && !words.ends_with(".properties")))
     return false;
   for (const char* role : {"producer", "consumer", "broker", "server"})
-    if (has_part(words, role)) {
+    if (words.contains(role)) {
       reading.statements.emplace_back().kind = Kind::caption;
       reading.statements.back().name = std::string{role} + ".properties";
       return true;
@@ -105,7 +105,7 @@ bool take_assignment(std::string_view text, Reading& reading) {
 
 // Spring Boot logs "Starting Shop using Java 21 with PID 7".
 bool take_application_start(std::string_view text, Reading& reading) {
-  if (!has_log_level(text) || !has_part(after(text, "Starting "), " with PID ")) return false;
+  if (!has_log_level(text) || !after(text, "Starting ").contains(" with PID ")) return false;
   reading.statements.emplace_back().kind = Kind::application_start;
   reading.statements.back().name = before(after(text, "Starting "), " ");
   return true;
@@ -213,7 +213,7 @@ class Scanner {
     if (!joined.is_complete() || joined.begins_with(Kind::command) || joined.begins_with(Kind::property)) return false;
     const Statement& last = joined.statements.back();
     if (joined.statements.size() > 1) return last.kind == Kind::logged_setting;
-    return last.kind == Kind::table_row ? !last.fields.contains("GROUP") || !has_part(last.fields.at("GROUP"), " ")
+    return last.kind == Kind::table_row ? !last.fields.contains("GROUP") || !last.fields.at("GROUP").contains(" ")
                                         : joined.prefix.size() < line(0).text.size();
   }
 

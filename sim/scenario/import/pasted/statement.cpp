@@ -15,7 +15,7 @@ constexpr const char* kIncomplete = "the end of the line is missing";
 // --- values ---------------------------------------------------------------------------------------------------------
 
 bool is_setting_name(std::string_view name) {
-  return consists_of(name, kNameLetters) && name.front() >= 'a' && (has_part(name, ".") || is_known_setting(name));
+  return consists_of(name, kNameLetters) && name.front() >= 'a' && (name.contains(".") || is_known_setting(name));
 }
 
 // The range of a number depends on the release, so ImportedConfig checks it later.
@@ -48,13 +48,13 @@ void put_setting(Statement& statement, const std::string& name, const std::strin
 
 // Reads "a=1,b=compact,delete". A comma can be part of a value.
 void take_setting_list(Cursor& cursor, Statement& statement) {
-  if (!has_part(cursor.rest(), "=") || !is_setting_name(before(cursor.rest(), "="))) return;
+  if (!cursor.rest().contains("=") || !is_setting_name(before(cursor.rest(), "="))) return;
   const std::string list = cursor.take_list();
   if (list.ends_with(',')) statement.problem = kIncomplete;
   Settings settings;
   std::string name;
   for (const std::string& item : list_items(list))
-    if (has_part(item, "=") && is_setting_name(before(item, "="))) {
+    if (item.contains("=") && is_setting_name(before(item, "="))) {
       name = before(item, "=");
       settings[name] = after(item, "=");
     } else if (item == "...") {
@@ -100,7 +100,7 @@ Kind read_kcat_line(Cursor& cursor, const Preceding&, Statement& statement) {
     return cursor.take("(from broker %:") && cursor.take_until(" ").ends_with("):") ? Kind::metadata : Kind::unread;
   }
   if (cursor.take("broker # at", &statement.value)) {
-    const bool has_port = has_part(cursor.take_until(" ("), ":");
+    const bool has_port = cursor.take_until(" (").contains(":");
     cursor.take("(controller)");
     return has_port || cursor.at_end() ? Kind::broker : Kind::unread;
   }
@@ -124,20 +124,20 @@ Kind read_entity(Cursor& cursor, const Preceding&, Statement& statement) {
   cursor.take(":");
   if (!cursor.take("in the cluster are") && !cursor.take("* are", &statement.name)) return Kind::unread;
   std::erase(statement.name, '\'');
-  if (!cursor.take(":") || !has_part(cursor.rest(), " ")) take_setting_list(cursor, statement);
+  if (!cursor.take(":") || !cursor.rest().contains(" ")) take_setting_list(cursor, statement);
   return Kind::entity;
 }
 
 // "NAME=VALUE sensitive=false synonyms={SOURCE:NAME=VALUE, ...}". The first source is the one that applies.
 Kind read_described_setting(Cursor& cursor, const Preceding&, Statement& statement) {
   if (!cursor.take("%=", &statement.name) || !is_setting_name(statement.name)) return Kind::unread;
-  std::string value;
+  std::vector<std::string> words;
   while (!cursor.take("sensitive=")) {
     if (cursor.at_end()) return Kind::unread;
-    value += (value.empty() ? "" : " ") + cursor.take_until(" ");
+    words.push_back(cursor.take_until(" "));
   }
   if (cursor.take("false"))
-    put_setting(statement, statement.name, value);
+    put_setting(statement, statement.name, joined(words, " "));
   else if (!cursor.take("true"))
     return Kind::unread;
   if (cursor.take("synonyms={")) {
@@ -156,12 +156,14 @@ Kind read_logged_setting(Cursor& cursor, const Preceding&, Statement& statement)
   if (cursor.take("[")) {
     const std::string list = cursor.take_until("]");
     if (!cursor.take("]")) return Kind::unread;
+    std::vector<std::string> items;
     for (const std::string& item : list_items(list))
-      value.append(value.empty() ? "" : ",").append(item.starts_with("class ") ? after(item, " ") : item);
+      items.emplace_back(item.starts_with("class ") ? after(item, " ") : item);
+    value = joined(items, ",");
     statement.value = "[" + list + "]";
   } else if (!begins_with_any(cursor.rest(), "(|\",|\"}")) {
     if (cursor.rest().starts_with("class ")) statement.value = cursor.take_until(" ") + " ";
-    value = has_part(cursor.rest(), "\"") ? cursor.take_until(" \"") : cursor.take_list();
+    value = cursor.rest().contains("\"") ? cursor.take_until(" \"") : cursor.take_list();
     statement.value += value;
   }
   put_setting(statement, statement.name, statement.value == "[hidden]" ? "null" : value);
@@ -254,7 +256,7 @@ std::vector<std::size_t> statement_starts(std::string_view text) {
   for (const std::string_view mark : {" =", " sensitive=", "Config values:", " brokers:", " topics:"})
     for (std::size_t at = text.find(mark); at != kAbsent; at = text.find(mark, at + 1))
       if (const std::size_t start = start_before_mark(text, mark, at); start != kAbsent) starts.push_back(start);
-  std::sort(starts.begin(), starts.end());
+  std::ranges::sort(starts);
   return starts;
 }
 

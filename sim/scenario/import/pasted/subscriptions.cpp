@@ -1,5 +1,6 @@
 // Reads the lines in which a Java consumer says what it consumes: topics, a pattern, or the partitions of assign().
 #include <algorithm>
+#include <ranges>
 
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/cluster_plan.hpp"
@@ -26,7 +27,7 @@ std::string collect_assigned_partitions(const Statement& statement, Group& group
     const std::size_t dash = partition.rfind('-');
     return dash == kAbsent || dash == 0 ? -1 : id_in(partition.substr(dash + 1));
   };
-  if (std::any_of(partitions.begin(), partitions.end(), [&](const std::string& it) { return number_of(it) < 0; }))
+  if (std::ranges::any_of(partitions, [&](const std::string& it) { return number_of(it) < 0; }))
     return "not used, because the list of partitions is incomplete";
   for (const std::string& partition : partitions) {
     const std::string topic = partition.substr(0, partition.rfind('-'));
@@ -44,7 +45,7 @@ Kind read_subscription_line(Cursor& cursor, const Preceding& preceding, Statemen
   statement.name = before(before(after(preceding.prefix, "groupId="), "]"), ",");
   read_log_context(preceding.prefix, statement);
   std::string& form = statement.fields[kSubscriptionForm];
-  const bool is_share = has_part(statement.fields["kind"], kShareConsumer);
+  const bool is_share = statement.fields["kind"].contains(kShareConsumer);
   if (cursor.take("Subscribed to topic(s):") || (is_share && cursor.take("Subscribed to topics:")))
     return read_subscribed_names(cursor, statement);
   if (cursor.take("Assigned to partition(s):") || cursor.take("Subscribed to partition(s):")) {
@@ -75,8 +76,8 @@ std::string collect_subscription(const Statement& statement, const std::string& 
     return kUsed;
   }
   const std::vector<std::string> topics = list_items(statement.value);
-  group.topics.insert(topics.begin(), topics.end());
-  if (!client.empty()) group.subscribed[client] = {topics.begin(), topics.end()};
+  group.topics.insert_range(topics);
+  if (!client.empty()) group.subscribed[client] = {std::from_range, topics};
   return kUsed;
 }
 

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/cluster_plan.hpp"
 #include "sim/scenario/import/pasted/pasted_text.hpp"
@@ -18,17 +20,16 @@ std::string check_topic_count(Statements statements) {
   }
   const int announced = id_in(statements.front().value);
   if (listed >= announced) return kUsed;
-  return "the text shows only " + std::to_string(listed) + " of " + std::to_string(announced) + " topics";
+  return fmt::format("the text shows only {} of {} topics", listed, announced);
 }
 
 std::optional<Statement> topic_without_name(Statements statements) {
   const Statement& first = statements.front();
   const std::size_t start = first.value.find("PartitionCount:");
-  if ((first.kind != Kind::unread && first.kind != Kind::command) || start == kAbsent ||
-      has_part(first.value, "Topic:"))
+  if ((first.kind != Kind::unread && first.kind != Kind::command) || start == kAbsent || first.value.contains("Topic:"))
     return std::nullopt;
   for (const Statement& next : statements.subspan(1)) {
-    if (next.kind == Kind::unread && !has_part(next.value, "PartitionCount:")) continue;
+    if (next.kind == Kind::unread && !next.value.contains("PartitionCount:")) continue;
     if (next.kind != Kind::partition || next.name.empty()) break;
     const std::string line = "Topic: " + next.name + " " + first.value.substr(start);
     Cursor cursor{line};

@@ -69,8 +69,7 @@ void read_record_contents(Context& context, const SectionReader& section, Produc
 }
 
 bool sets_a_codec(const Node& node) {
-  return std::any_of(node.items.begin(), node.items.end(), sets_a_codec) ||
-         std::any_of(node.fields.begin(), node.fields.end(), [](const Field& field) {
+  return std::ranges::any_of(node.items, sets_a_codec) || std::ranges::any_of(node.fields, [](const Field& field) {
            return field.key == "compression.type" || field.key == "compression.codec" || sets_a_codec(field.value);
          });
 }

@@ -70,8 +70,7 @@ void read_monitoring(Context& context, const SectionReader& top, Scenario& scena
   const std::string collection = section.get<std::string>("collection").value_or("");
   for (const StandardAlert& rule : kStandardAlerts) {
     const auto replaces = [&rule](const AlertSpec& alert) { return alert.name == rule.name; };
-    if ((collection == "all" || collection == rule.collection) &&
-        std::none_of(spec.alerts.begin(), spec.alerts.end(), replaces))
+    if ((collection == "all" || collection == rule.collection) && std::ranges::none_of(spec.alerts, replaces))
       spec.alerts.push_back(alert_of(rule));
   }
   scenario.monitoring = std::make_shared<const MonitoringSpec>(std::move(spec));

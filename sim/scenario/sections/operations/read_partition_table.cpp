@@ -1,5 +1,7 @@
 // Reads a custom partitioner, which a scenario gives as a table from key to partitions.
 
+#include <fmt/format.h>
+
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
@@ -20,8 +22,8 @@ std::vector<int> read_table_row(Context& context, const Field& row, const std::v
     }
     for (const std::string& topic : topics)
       if (const auto found = context.topics.find(topic); found != context.topics.end() && *number >= found->second)
-        context.error(item->place, in_quotes(topic) + " has no partition " + std::to_string(*number) +
-                                       "; the last partition is " + std::to_string(found->second - 1));
+        context.error(item->place, fmt::format("{} has no partition {}; the last partition is {}", in_quotes(topic),
+                                               *number, found->second - 1));
     partitions.push_back(static_cast<int>(*number));
   }
   return partitions;

@@ -9,14 +9,13 @@ std::string read_principal(const SectionReader& section, const std::string& fall
   const auto written = section.get<std::string>("principal");
   if (!written) return fallback;
   std::string name = written->substr(written->starts_with("User:") ? 5 : 0);
-  const bool is_subject = name.find('=') != std::string::npos;  // of a certificate
+  const bool is_subject = name.contains('=');  // of a certificate
   const auto allowed = [is_subject](char c) {
     if (is_subject) return static_cast<unsigned char>(c) >= ' ' && c != '\x7f';
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           std::string_view{"._-@=,/ "}.find(c) != std::string_view::npos;
+           std::string_view{"._-@=,/ "}.contains(c);
   };
-  if (!name.empty() && name.size() <= (is_subject ? 1024U : 249U) && std::all_of(name.begin(), name.end(), allowed))
-    return name;
+  if (!name.empty() && name.size() <= (is_subject ? 1024U : 249U) && std::ranges::all_of(name, allowed)) return name;
   section.error("principal",
                 "a principal has 1 to 249 letters, digits, spaces or characters of . _ - @ = , /; "
                 "write a name such as shop, or a subject such as CN=shop");

@@ -22,7 +22,7 @@ std::vector<SchemaChange> read_schema_changes(Context& context, const Node& node
       context.error(field.place, "schema versions must be consecutive and start at 2; write " + next + " here");
       break;
     }
-    const auto word = std::find(words.begin(), words.end(), field.value.text);
+    const auto word = std::ranges::find(words, field.value.text);
     if (word == words.end())
       context.error(field.value.place,
                     in_quotes(field.value.text) + " is not a change of a schema" + hint(field.value.text, words));
@@ -61,11 +61,10 @@ void check_registry_group(Context& context, const Scenario& scenario, const Grou
     if (what.empty()) what = without_deserializer(member);
   for (const Entry& entry : scenario.timeline) {
     const auto is_member = [&](const Target& to) { return without_instance(to.name) == group.name; };
-    if (std::none_of(entry.targets.begin(), entry.targets.end(), is_member)) continue;
+    if (std::ranges::none_of(entry.targets, is_member)) continue;
     if (const auto* join = entry.get_if<verbs::Join>(); join != nullptr && what.empty())
       what = without_deserializer(join->member);
-    if (const auto* call = entry.get_if<verbs::Subscribe>())
-      topics.insert(topics.end(), call->topics.begin(), call->topics.end());
+    if (const auto* call = entry.get_if<verbs::Subscribe>()) topics.append_range(call->topics);
   }
   if (!what.empty()) reject_with_schemas(context, scenario.registry, topics, group.place, what);
   const FailureSpec& failure = group.prototype.failure;
@@ -91,7 +90,7 @@ bool any_resolved_target(const Context& context, const std::vector<Target>& targ
       const auto named = context.entry_targets.find(target.name);
       if (target.kind != TargetKind::entry || named == context.entry_targets.end()) {
         if (test(target)) return true;
-      } else if (std::find(lists.begin(), lists.end(), &named->second) == lists.end()) {
+      } else if (!std::ranges::contains(lists, &named->second)) {
         lists.push_back(&named->second);
       }
     }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "core/base/lookup.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
@@ -18,11 +20,10 @@ const TopicSpec* declared_topic(const Scenario& scenario, const std::string& nam
 }
 
 bool is_changelog(const Scenario& scenario, const std::string& topic) {
-  return std::any_of(scenario.consumers.begin(), scenario.consumers.end(), [&topic](const GroupSpec& group) {
-    return std::any_of(group.members.begin(), group.members.end(),
-                       [&topic](const MemberSpec& member) {
-                         return member.pipeline.stateful() && member.pipeline.store.changelog == topic;
-                       });
+  return std::ranges::any_of(scenario.consumers, [&topic](const GroupSpec& group) {
+    return std::ranges::any_of(group.members, [&topic](const MemberSpec& member) {
+      return member.pipeline.stateful() && member.pipeline.store.changelog == topic;
+    });
   });
 }
 
@@ -76,20 +77,20 @@ void read_state_store(Context& context, const SectionReader& section, const std:
     return store.error("changelog", "the changelog must exist from the start; declare " + in_quotes(spec.changelog) +
                                         " in 'topics'");
   if (changelog != nullptr && changelog->partitions != input->partitions)
-    return store.error("changelog", "a changelog has one partition for each input partition; give " +
-                                        in_quotes(spec.changelog) + " 'partitions: " +
-                                        std::to_string(input->partitions) + "'");
+    return store.error("changelog",
+                       fmt::format("a changelog has one partition for each input partition; give {} 'partitions: {}'",
+                                   in_quotes(spec.changelog), input->partitions));
   if (changelog == nullptr) add_changelog(context, store, spec.changelog, *input, scenario);
   pipeline.store = std::move(spec);
 }
 
 void check_state_stores(Context& context, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers) {
-    const auto member = std::find_if(group.members.begin(), group.members.end(),
-                                     [](const MemberSpec& spec) { return spec.pipeline.stateful(); });
+    const auto member =
+        std::ranges::find_if(group.members, [](const MemberSpec& spec) { return spec.pipeline.stateful(); });
     if (member == group.members.end()) continue;
     const auto has_tasks = [&group](const std::string& topic) {
-      return std::any_of(group.members.begin(), group.members.end(), [&topic](const MemberSpec& spec) {
+      return std::ranges::any_of(group.members, [&topic](const MemberSpec& spec) {
         return spec.pipeline.stateful() && (spec.topics.front() == topic || spec.pipeline.store.changelog == topic);
       });
     };
@@ -97,7 +98,7 @@ void check_state_stores(Context& context, const Scenario& scenario) {
       const auto* request = entry.get_if<verbs::TopicRequest>();
       const bool resizes = entry.is<verbs::AddPartitions, verbs::DeleteTopic>() && has_tasks(request->topic.name);
       const bool resubscribes =
-          entry.is<verbs::Subscribe>() && std::any_of(entry.targets.begin(), entry.targets.end(), [&](const Target& t) {
+          entry.is<verbs::Subscribe>() && std::ranges::any_of(entry.targets, [&](const Target& t) {
             const std::string name = without_instance(t.name);
             return name == group.name || name == member->pipeline.name;
           });

@@ -56,7 +56,7 @@ TEST_CASE("an auto-commit that timed out does not replace the one before the nex
   cluster.take();
   cluster.poll(100ms);
   const std::string requests = cluster.take("->2");
-  CHECK(requests.find("OffsetCommit->2 gen=2 orders-0=7 orders-1=0\nJoinGroup->2") != std::string::npos);
+  CHECK(requests.contains("OffsetCommit->2 gen=2 orders-0=7 orders-1=0\nJoinGroup->2"));
 }
 
 TEST_CASE("a poll that waits for records wakes up for each auto-commit (C-2, C-29 a)", "[consumer]") {

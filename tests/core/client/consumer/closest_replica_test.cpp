@@ -66,7 +66,7 @@ TEST_CASE("a consumer fetches from a new leader before it returns to its preferr
   cluster.take();
   cluster.poll(12s);  // The metadata expires.
   const std::string fetches = cluster.take("Fetch->");
-  CHECK(fetches.find("Fetch->3 orders-0@5/e1\nFetch->2 orders-0@5/e1\n") != std::string::npos);
+  CHECK(fetches.contains("Fetch->3 orders-0@5/e1\nFetch->2 orders-0@5/e1\n"));
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace {
 /// The number of requests of this API since the last call of take().
 std::ptrdiff_t request_count(FakeCluster& cluster, const std::string& api) {
   const std::string lines = cluster.take(api + "->");
-  return std::count(lines.begin(), lines.end(), '\n');
+  return std::ranges::count(lines, '\n');
 }
 
 }  // namespace

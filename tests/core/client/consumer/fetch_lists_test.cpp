@@ -35,7 +35,7 @@ TEST_CASE("fetch lists keep the fetch order, and read only the marked partitions
     if (random.below(2) == 0) wanted[changed].node = NodeId{static_cast<std::int32_t>(random.below(4)) - 1};
     if (random.below(2) == 0) {
       lists.move_to_end(changed);
-      order.erase(std::find(order.begin(), order.end(), changed));
+      order.erase(std::ranges::find(order, changed));
       order.push_back(changed);
     }
     lists.update([&](std::size_t index) {

@@ -13,7 +13,7 @@ FakeCluster leader_awaiting_metadata(const JoinGroupResponse::Member& other) {
   cluster.logs[{kOther, 0}].leader = BrokerId{1};
   cluster.other_members = {other};
   std::string joins;
-  while (joins.find("member=m1") == std::string::npos) {
+  while (!joins.contains("member=m1")) {
     cluster.poll(1ms);
     joins += cluster.take("JoinGroup->");
   }
@@ -51,8 +51,8 @@ TEST_CASE("a group leader assigns partitions once it has metadata for all member
   cluster.release("Metadata");
   for (int i = 0; i < 5; ++i) cluster.poll(100ms);
   const std::string requests = cluster.take("Group->");
-  CHECK(requests.find("SyncGroup->2 gen=1 m0:") != std::string::npos);
-  CHECK(requests.find("JoinGroup") == std::string::npos);  // The new metadata triggers no further rebalance.
+  CHECK(requests.contains("SyncGroup->2 gen=1 m0:"));
+  CHECK(!requests.contains("JoinGroup"));  // The new metadata triggers no further rebalance.
 }
 
 TEST_CASE("a group leader rejoins if its coordinator fails before the assignment", "[consumer]") {
@@ -62,7 +62,7 @@ TEST_CASE("a group leader rejoins if its coordinator fails before the assignment
   cluster.poll(10ms);
   cluster.release("Metadata");
   for (int i = 0; i < 10; ++i) cluster.poll(100ms);
-  CHECK(cluster.take("JoinGroup->3").find("member=m1") != std::string::npos);
+  CHECK(cluster.take("JoinGroup->3").contains("member=m1"));
 }
 
 TEST_CASE("a group leader that lost its generation keeps its member id when SyncGroup fails (C-45)") {

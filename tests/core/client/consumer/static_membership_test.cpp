@@ -25,8 +25,8 @@ TEST_CASE("a static member sends no LeaveGroup on close() or after max.poll.inte
   FakeCluster closing = member(config);
   closing.close();
   const std::string transcript = closing.take();
-  CHECK(transcript.find("revoked orders-0 orders-1\n") != std::string::npos);
-  CHECK(transcript.find("LeaveGroup") == std::string::npos);
+  CHECK(transcript.contains("revoked orders-0 orders-1\n"));
+  CHECK(!transcript.contains("LeaveGroup"));
 }
 
 TEST_CASE("a consumer that is frozen in a poll for longer than max.poll.interval.ms loses its partitions") {
@@ -37,8 +37,8 @@ TEST_CASE("a consumer that is frozen in a poll for longer than max.poll.interval
   cluster.freeze(12s);
   cluster.poll(10ms);
   const std::string transcript = cluster.take();
-  CHECK(transcript.find("lost orders-0 orders-1\n") != std::string::npos);
-  CHECK(transcript.find("JoinGroup->2 member= ") != std::string::npos);  // A new member with the same instance id.
+  CHECK(transcript.contains("lost orders-0 orders-1\n"));
+  CHECK(transcript.contains("JoinGroup->2 member= "));  // A new member with the same instance id.
 }
 
 TEST_CASE("a static member that is fenced in a heartbeat throws at its next poll (C-50)") {

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::core::transactions_test {
@@ -44,7 +46,7 @@ class TransactionBench {
     std::string text{api_name(pending->request)};
     if (pending->node.known()) text += "->" + std::to_string(pending->node.value());
     const std::int64_t wait = (pending->not_before - kStart) / 1ms;
-    return wait == 0 ? text : text + " in " + std::to_string(wait) + " ms";
+    return wait == 0 ? text : fmt::format("{} in {} ms", text, wait);
   }
   void answer_init(std::int16_t epoch) {
     producer.on_response(InitProducerIdResponse{ErrorCode::NONE, ProducerId{7}, ProducerEpoch{epoch}}, kStart);

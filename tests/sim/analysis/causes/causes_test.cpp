@@ -87,11 +87,11 @@ TEST_CASE("scenarios of other tests and lessons have the causes that they are ab
     std::string cause, problem, client, file, variant;
     std::istringstream{line} >> cause >> problem >> client >> file >> variant;
     const std::vector<Scenario> variants = load_scenario_file(test::source_path(file), {}).scenarios;
-    const auto scenario = std::find_if(variants.begin(), variants.end(),
-                                       [&](const auto& candidate) { return candidate.variant == variant; });
+    const auto scenario =
+        std::ranges::find_if(variants, [&](const auto& candidate) { return candidate.variant == variant; });
     REQUIRE(scenario != variants.end());
     const Result result = *run_recorded(std::make_shared<Scenario>(*scenario), {});
-    CHECK(std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
+    CHECK(std::ranges::any_of(result.findings, [&](const Finding& finding) {
       return id_of(finding.explanation.cause) == cause && name(finding.kind).starts_with(problem) &&
              finding.client == client;
     }));
@@ -131,14 +131,14 @@ TEST_CASE("every cause has a case", "[analysis]") {
   for (const char* file :
        {"analysis/causes/causes.txt", "analysis/causes/causes_in_files.list", "commands/why/questions.txt"})
     text += test::read_text(test::source_path("tests/sim/") + file);
-  std::replace_if(text.begin(), text.end(), [](char next) { return next == '=' || next == ';' || next == '\n'; }, ' ');
+  std::ranges::replace_if(text, [](char next) { return next == '=' || next == ';' || next == '\n'; }, ' ');
   std::string lacking;
   for (const Cause cause : kCauses) {
     // Only real clients have these causes, so their cases are in tests/sim/serve/gateway.
     const bool needs_real_client = cause == Cause::sequence_reused || cause == Cause::not_sent_again ||
                                    cause == Cause::latency_of_retries || cause == Cause::latency_of_one_request ||
                                    cause == Cause::resumed_at_the_commit;
-    if (!needs_real_client && text.find(" " + id_of(cause) + " ") == std::string::npos) lacking += id_of(cause) + " ";
+    if (!needs_real_client && !text.contains(" " + id_of(cause) + " ")) lacking += id_of(cause) + " ";
   }
   CHECK(lacking == "");
 }

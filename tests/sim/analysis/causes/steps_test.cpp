@@ -4,6 +4,7 @@
 
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/why/answer.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -12,13 +13,13 @@ namespace kafkasim::sim::steps_test {
 
 // "KIND(MACHINES)" for each step. A fault without a proven effect has a question mark.
 std::string outline(const Finding& finding) {
-  std::string text;
+  std::vector<std::string> steps;
   for (const FindingStep& step : finding.explanation.steps) {
-    text += (text.empty() ? "" : " ") + std::string{name(step.kind)};
+    std::string& text = steps.emplace_back(name(step.kind));
     for (const std::string& host : step.host_names) text += ":" + host.substr(host.rfind(' ') + 1);
     if (step.is_fault() && step.effect == FaultEffect::none) text += "?";
   }
-  return text;
+  return joined(steps, " ");
 }
 
 struct Row {

@@ -28,7 +28,7 @@ timeline:
 )";
 
 Finding& failover_outage(Result& result) {
-  const auto found = std::find_if(result.findings.begin(), result.findings.end(), [](const Finding& finding) {
+  const auto found = std::ranges::find_if(result.findings, [](const Finding& finding) {
     return finding.kind == SymptomKind::outage && finding.scope == Finding::Scope::incident && finding.number == 1;
   });
   REQUIRE(found != result.findings.end());

@@ -11,6 +11,8 @@
 #include <map>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "sim/analysis/causes/fact_index.hpp"
 #include "sim/analysis/claims/checker.hpp"
 #include "sim/analysis/claims/clause_rules.hpp"
@@ -154,8 +156,8 @@ void plant_in(const RunStates& run, const Finding& finding, bool moves, Tallies&
         step.clause = single;
         own.emplace(single.id());
         if (const std::string objection = objection_to(run, finding, step); !objection.empty()) {
-          tallies.false_rejections += std::string{single.id()} + ": " + objection + ": " + single.text() + " (" +
-                                      finding.symptom.text() + ")\n";
+          tallies.false_rejections +=
+              fmt::format("{}: {}: {} ({})\n", single.id(), objection, single.text(), finding.symptom.text());
           continue;
         }
         Tally& tally = tallies.by_template[std::string{single.id()}];
@@ -214,10 +216,10 @@ Tallies plant_in_corpus() {
     totals.incomplete_accepted += own.incomplete_accepted;
     for (const auto& [id, tally] : own.by_template) {
       Tally& sum = totals.by_template[id];
-      sum.accepted.insert(tally.accepted.begin(), tally.accepted.end());
-      sum.rejected_elsewhere.insert(tally.rejected_elsewhere.begin(), tally.rejected_elsewhere.end());
-      sum.arguments.insert(tally.arguments.begin(), tally.arguments.end());
-      sum.caught.insert(tally.caught.begin(), tally.caught.end());
+      sum.accepted.insert_range(tally.accepted);
+      sum.rejected_elsewhere.insert_range(tally.rejected_elsewhere);
+      sum.arguments.insert_range(tally.arguments);
+      sum.caught.insert_range(tally.caught);
     }
     return true;
   };
@@ -270,8 +272,7 @@ TEST_CASE("the checker rejects a false sentence of each template, and no true on
   Tallies tallies = plant_in_corpus();
   CHECK(tallies.false_rejections == "");
   CHECK(tallies.incomplete_accepted == "");
-  CHECK(std::any_of(tallies.by_template.begin(), tallies.by_template.end(),
-                    [](const auto& entry) { return !entry.second.caught.empty(); }));
+  CHECK(std::ranges::any_of(tallies.by_template, [](const auto& entry) { return !entry.second.caught.empty(); }));
   if (std::getenv("KAFKASIM_QUICK") != nullptr) return;  // the sample has only some of the templates
   const Names gaps = gaps_of(tallies), accepted = accepted_gaps();
   INFO(checked_templates().size() << " templates have a rule");

@@ -31,8 +31,8 @@ std::vector<Result> run_with(const std::string& rest) {
 }
 
 const Problem& problem_with(const Result& result, Figure figure) {
-  const auto found = std::find_if(result.problems.begin(), result.problems.end(),
-                                  [&](const Problem& problem) { return problem.figure == figure; });
+  const auto found =
+      std::ranges::find_if(result.problems, [&](const Problem& problem) { return problem.figure == figure; });
   REQUIRE(found != result.problems.end());
   return *found;
 }
@@ -77,9 +77,8 @@ TEST_CASE("the failed sends of two faults each have their own cause", "[problems
       "timeline: [{ at: 5s, isolate: p, for: 8s }, { at: 13s, crash: broker 1 }]\n")[0];
   std::int64_t of_isolation = 0, of_crash = 0;
   for (const ProblemPart& part : problem_with(result, Figure::failed).parts) {
-    const bool names_producer = std::any_of(part.causes.begin(), part.causes.end(), [](const ProblemCause& cause) {
-      return cause.id == Cause::client_cut_off;
-    });
+    const bool names_producer =
+        std::ranges::any_of(part.causes, [](const ProblemCause& cause) { return cause.id == Cause::client_cut_off; });
     (names_producer ? of_isolation : of_crash) += part.amount;
   }
   // The records from 5 s to 9 s expire before the crash. Those from 13 s to 17 s never wait for the isolation.
@@ -93,8 +92,8 @@ TEST_CASE("the summary and why have the same causes, and the timeline has no wai
   for (const Problem& problem : result.problems) {
     const std::string answer = unwrapped(whole_answer_text(explain(result, problem_symptom(result, problem))));
     for (const std::string& line : problem_details(problem)) {
-      CHECK(summary.find(unwrapped(line)) != std::string::npos);
-      CHECK(answer.find(unwrapped(line)) != std::string::npos);
+      CHECK(summary.contains(unwrapped(line)));
+      CHECK(answer.contains(unwrapped(line)));
     }
   }
   for (const StoryLine& line : result.story)
@@ -125,7 +124,7 @@ consumers: { g: { topics: [events], commit: sync, config: { fetch.max.wait.ms: 1
 timeline: [{ at: 5s, hold: Fetch response, to: g, for: 80ms }, { at: 5.08s, crash: g/1 }]
 )")[0];
   REQUIRE(result.delivery[0].second.waited >= 1s);
-  CHECK(result_text({result}, {}).find(say("problem.none")) == std::string::npos);
+  CHECK(!result_text({result}, {}).contains(say("problem.none")));
 }
 
 TEST_CASE("a later and shorter wait with another cause has its own entry", "[problems]") {
@@ -161,8 +160,8 @@ TEST_CASE("each variant of a pause keeps its number of partitions", "[problems]"
       "timeline: [{ at: 5s, crash: g/1, for: 4s }]\n"
       "variants: { dynamic: {}, static: { consumers.g.static: true } }\n");
   const std::string text = result_entries(results, false).at(0).statement.text;
-  CHECK(text.find(" 4 partitions ") != std::string::npos);
-  CHECK(text.find("static: 1 partition,") != std::string::npos);
+  CHECK(text.contains(" 4 partitions "));
+  CHECK(text.contains("static: 1 partition,"));
 }
 
 TEST_CASE("the problem of lost records says that a group had received them", "[problems]") {

@@ -92,8 +92,8 @@ TEST_CASE("a short history has the decisive steps, and its parts add up", "[anal
     CHECK(records == problem->total);
     const std::string ids = ids_in(clauses(problem->parts.front().sentences()));
     INFO(ids);
-    for (const std::string& id : row.told) CHECK(ids.find(" " + id + " ") != std::string::npos);
-    for (const std::string& id : row.omitted) CHECK(ids.find(" " + id + " ") == std::string::npos);
+    for (const std::string& id : row.told) CHECK(ids.contains(" " + id + " "));
+    for (const std::string& id : row.omitted) CHECK(!ids.contains(" " + id + " "));
   }
 }
 

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "sim/commands/runner/recorded_run.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/result_entries.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
@@ -13,9 +14,9 @@ namespace kafkasim::sim::wait_causes_test {
 // A warm run of 40 s in which the producer p writes to t-0, whose leader is broker 1.
 std::vector<Result> run_with(const std::string& rest) {
   std::string text = "name: x\nstart: warm\nduration: 40s\n" + rest + "\n";
-  if (rest.find("\ntopics:") == std::string::npos && !rest.starts_with("topics:"))
+  if (!rest.contains("\ntopics:") && !rest.starts_with("topics:"))
     text += "topics: { t: { assignment: [[1, 2, 3]] } }\n";
-  if (rest.find("producers:") == std::string::npos) text += "producers: { p: { topic: t, rate: 20/s } }\n";
+  if (!rest.contains("producers:")) text += "producers: { p: { topic: t, rate: 20/s } }\n";
   std::vector<Result> results;
   for (const auto& variant : testing::load_text(text)) results.push_back(*run_recorded(variant, {}));
   return results;
@@ -23,22 +24,23 @@ std::vector<Result> run_with(const std::string& rest) {
 
 // "ID NAME..." for each cause of each episode of the figure's problem, with the hosts and partitions that it names.
 std::string causes_of(const Result& result, Figure figure) {
-  std::string text;
+  std::vector<std::string> episodes;
   for (const Problem& problem : result.problems) {
     if (problem.figure != figure || problem.is_consequence) continue;
     for (const ProblemPart& episode : problem.parts) {
-      text += text.empty() ? "" : " | ";
+      std::vector<std::string> causes;
       std::vector<Message> sentences = episode.sentences();
-      sentences.insert(sentences.end(), episode.remarks.begin(), episode.remarks.end());
+      sentences.append_range(episode.remarks);
       for (const Message& cause : sentences) {
-        text += (&cause == sentences.data() ? "" : "; ") + std::string{cause.id()};
+        std::string& text = causes.emplace_back(cause.id());
         for (const char* name : {"host", "member", "missing", "partition", "hot"})
           if (const MessageArgument* argument = cause.find(name))
             for (const std::string& printed : argument->names) text += " " + printed.substr(printed.rfind(' ') + 1);
       }
+      episodes.push_back(joined(causes, "; "));
     }
   }
-  return text;
+  return joined(episodes, " | ");
 }
 
 const std::string kTwoMembers =
@@ -136,9 +138,9 @@ TEST_CASE("a broker that holds up the records of a partition is no cause of its 
       "timeline: [{ at: 10s, isolate: rack c }]")[0];
   const std::string causes = causes_of(result, Figure::pause);
   CAPTURE(causes);
-  CHECK(causes.find("g/3") != std::string::npos);
-  CHECK(causes.find("cause.follower") == std::string::npos);
-  CHECK(causes.find("cause.leader") == std::string::npos);
+  CHECK(causes.contains("g/3"));
+  CHECK(!causes.contains("cause.follower"));
+  CHECK(!causes.contains("cause.leader"));
 }
 
 TEST_CASE("a frozen instance has its own outage, and its open transaction stops a group", "[causes]") {

@@ -1,6 +1,9 @@
 // The reactions in result.json, and the timeline entries that they are tied to.
 #include <cmath>
+#include <ranges>
 #include <set>
+
+#include <fmt/format.h>
 
 #include "sim/present/plot/run_data.hpp"
 #include "tests/support/catch.hpp"
@@ -36,7 +39,7 @@ std::vector<double> causes_of_kind(const RunData& run, const std::string& kind) 
   std::set<double> causes;
   for (const JsonValue& reaction : reactions_of_kind(run, kind))
     if (const double at = number_of(reaction["cause"]["at_s"]); !std::isnan(at)) causes.insert(at);
-  return {causes.begin(), causes.end()};
+  return {std::from_range, causes};
 }
 
 }  // namespace
@@ -92,9 +95,9 @@ TEST_CASE("a stored reaction has its machines and its cause", "[reactions]") {
   std::string elections;
   for (const JsonValue& reaction : run.result["reactions"].elements())
     if (reaction["kind"].string() == "election")
-      elections += reaction["partitions"].text() + " " + reaction["former"].string() + " > " +
-                   reaction["host"].string() + ": " + reaction["cause"]["kind"].string() + " " +
-                   std::to_string(std::lround(number_of(reaction["cause"]["at_s"]))) + "\n";
+      elections += fmt::format("{} {} > {}: {} {}\n", reaction["partitions"].text(), reaction["former"].string(),
+                               reaction["host"].string(), reaction["cause"]["kind"].string(),
+                               std::lround(number_of(reaction["cause"]["at_s"])));
   CHECK(elections == R"(["t-0"] broker 1 > broker 2: fault 10
 ["t-1"] broker 1 > broker 3: fault 10
 ["t-0"] broker 2 > broker 1: action 60

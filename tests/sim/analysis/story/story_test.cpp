@@ -78,8 +78,7 @@ TEST_CASE("a story shows the events of a run with their reasons", "[story][table
   std::size_t compared = 0;
   for (const test::Case& story : test::read_cases(test::source_path("tests/sim/analysis/story/stories.txt"))) {
     const auto is_its_snapshot = [&](const test::Case& snapshot) { return snapshot.title == story.title; };
-    if (std::none_of(snapshots.begin(), snapshots.end(), is_its_snapshot) && !testing::runs_row(story.title, 8))
-      continue;
+    if (std::ranges::none_of(snapshots, is_its_snapshot) && !testing::runs_row(story.title, 8)) continue;
     INFO(story.title);
     const std::vector<Result> results = run_story_case(story.input);
     const std::string lines = shown_lines(results);
@@ -128,7 +127,7 @@ TEST_CASE("a folded line says that it happens again only if its repeats have the
     std::vector<StoryLine> lines;
     for (int i = 1; i <= 100; ++i) lines.push_back(note_line(i * 1s, std::to_string(same ? 0 : i)));
     fold_repeats(lines, {});
-    CHECK(std::count_if(lines.begin(), lines.end(), [](const StoryLine& line) { return line.is_in_timeline(); }) == 1);
+    CHECK(std::ranges::count_if(lines, [](const StoryLine& line) { return line.is_in_timeline(); }) == 1);
     CHECK(lines.front().repeats == 99);
     CHECK((lines.front().repetition.id() == "story.repeats.same") == same);
   }

@@ -155,7 +155,7 @@ TEST_CASE("an unknown library gets a notice before the options of Java", "[appte
   const std::string java = library_cure(Cure::acks, {"java"}), unknown = library_cure(Cure::acks, {});
   CHECK(java.starts_with("With Java:"));
   CHECK(unknown.ends_with(" " + java));
-  CHECK(unknown.find("not recognized") != std::string::npos);
+  CHECK(unknown.contains("not recognized"));
 }
 
 }  // namespace kafkasim::sim::apptest::bugs_test

@@ -44,7 +44,7 @@ class QuizFile {
                                 ("kafkasim-drill-" + std::to_string(reinterpret_cast<std::uintptr_t>(this)) + ".yaml");
 };
 
-bool contains(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+bool contains(const std::string& text, const std::string& part) { return text.contains(part); }
 
 }  // namespace
 
@@ -140,7 +140,7 @@ TEST_CASE("drill --list filters questions by words and keeps the order of the in
     last = at;
   }
   CHECK(contains(filtered.out, "hot-key\n  1  "));
-  CHECK(testing::run_cli({"drill", "--list", "scenarios/lag/hot-key.yaml"}).out.find("  2  ") == std::string::npos);
+  CHECK(!testing::run_cli({"drill", "--list", "scenarios/lag/hot-key.yaml"}).out.contains("  2  "));
   CHECK_FALSE(contains(filtered.out, "acks=1"));
 }
 

@@ -41,7 +41,7 @@ class Folder {
       fs::temp_directory_path() / ("kafkasim-explore-" + std::to_string(reinterpret_cast<std::uintptr_t>(this)));
 };
 
-bool contains(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+bool contains(const std::string& text, const std::string& part) { return text.contains(part); }
 
 }  // namespace
 

@@ -1,4 +1,5 @@
 // `learn`, `explain`, the pictures of records, and the progress that `learn` and `drill` share.
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <sstream>
@@ -86,7 +87,7 @@ TEST_CASE("a damaged, newer or protected file of progress gives a warning and st
     if (content == valid) std::filesystem::permissions(student.file, std::filesystem::perms::owner_read);
     const testing::CliResult result = Student::types(learn_command, {}, "1\nq\n");
     CHECK(result.code == 0);
-    CHECK(std::count(result.err.begin(), result.err.end(), '\n') == 1);
+    CHECK(std::ranges::count(result.err, '\n') == 1);
     CHECK(read_file(student.file) == content);
   }
 }
@@ -150,9 +151,9 @@ TEST_CASE("an interview has ten chapters, and a seed fixes its order", "[cli][le
   };
   CHECK(listed("1") == listed("1"));
   CHECK(listed("1") != listed("2"));
-  CHECK(listed("1").find("\n 10  ") != std::string::npos);
-  CHECK(testing::run_cli({"drill", "--interview", "--limit", "1", "--seed", "1"}, "\n").out.find("kafkasim learn ") !=
-        std::string::npos);
+  CHECK(listed("1").contains("\n 10  "));
+  CHECK(
+      testing::run_cli({"drill", "--interview", "--limit", "1", "--seed", "1"}, "\n").out.contains("kafkasim learn "));
 }
 
 TEST_CASE("a user's text stays text in a card for Anki", "[cli][learn]") {
@@ -169,10 +170,10 @@ ask:
 )");
   REQUIRE(testing::run_cli({"drill", scenario, "--anki", folder.path("cards.txt")}).code == 0);
   const std::string file = read_file(folder.path("cards.txt")), cards = file.substr(file.find("\n<") + 1);
-  CHECK(std::count(cards.begin(), cards.end(), '\n') == 2);
-  CHECK(std::count(cards.begin(), cards.end(), '\t') == 4);
+  CHECK(std::ranges::count(cards, '\n') == 2);
+  CHECK(std::ranges::count(cards, '\t') == 4);
   CHECK(cards.find_first_of("[{\"") == std::string::npos);
-  CHECK(cards.find("<script") == std::string::npos);
+  CHECK(!cards.contains("<script"));
 }
 
 TEST_CASE("explain finds plurals, abbreviations and near misses", "[cli][learn][soak]") {
@@ -232,7 +233,7 @@ TEST_CASE("a question finds its answer, and other words find none", "[learn][soa
   CHECK(testing::run_cli({"learn", "how do I secure Kafka"}).out.starts_with("13.3 "));
   const std::string listed = testing::run_cli({"list", "what is an offset"}).out;
   CHECK(listed.find("kafkasim learn 2.1") < listed.find("(basic)"));
-  CHECK(std::count(listed.begin(), listed.end(), '\n') <= 30);
+  CHECK(std::ranges::count(listed, '\n') <= 30);
 }
 
 TEST_CASE("the rehearsal counts what the student knew, and the sheet and the cards have all answers", "[learn][soak]") {
@@ -242,8 +243,8 @@ TEST_CASE("the rehearsal counts what the student knew, and the sheet and the car
   REQUIRE(testing::run_cli({"drill", "--open", "--anki", folder.path("cards.txt")}).code == 0);
   const std::string cards = read_file(folder.path("cards.txt")), sheet = testing::run_cli({"learn", "--answers"}).out;
   const std::vector<ModelAnswer> answers = shipped_answers();
-  CHECK(std::count(cards.begin(), cards.end(), '\t') == 2 * std::ssize(answers));
-  CHECK(sheet.find("### " + answers.back().question) != std::string::npos);
+  CHECK(std::ranges::count(cards, '\t') == 2 * std::ssize(answers));
+  CHECK(sheet.contains("### " + answers.back().question));
 }
 
 TEST_CASE("the last picture of each step agrees with the metrics of its run", "[learn][soak]") {
@@ -278,7 +279,7 @@ TEST_CASE("a long log shows its end, and a larger run has no pictures", "[learn]
             .front());
   };
   const std::string text = record_boxes(with_records("60").back(), 80);
-  CHECK(text.find("[#59]") != std::string::npos);
+  CHECK(text.contains("[#59]"));
   std::istringstream lines{text};
   for (std::string line; std::getline(lines, line);) CHECK(width(line) <= 80);
   CHECK(with_records("61").empty());

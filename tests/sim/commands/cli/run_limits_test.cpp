@@ -28,11 +28,11 @@ TEST_CASE("--max-events and --timeout stop each command with status 4", "[cli]")
                                                                                   {"why", file},
                                                                                   {"state", file, "--at", "99h"},
                                                                                   {"explore", file, "--crash", "g"}}) {
-      command.insert(command.end(), limit.begin(), limit.end());
+      command.append_range(limit);
       const testing::CliResult ran = testing::run_cli(command);
       INFO(command.front() << " " << ran.err);
       CHECK(ran.code == exit_code::limit);
-      CHECK(ran.err.find(limit.front()) != std::string::npos);
+      CHECK(ran.err.contains(limit.front()));
     }
   CHECK(testing::run_cli({"run", file, "--set", "duration=1s"}).code == exit_code::holds);  // no limit is left over
 }
@@ -48,7 +48,7 @@ TEST_CASE("a list of records that would exhaust the memory ends the run with its
     const std::string file = scratch.write(base + "  - " + line + "\n");
     const testing::CliResult result = testing::run_cli({"run", file});
     CHECK(result.code == exit_code::usage);
-    CHECK(result.err.find(file + ":7: offsets(") != std::string::npos);
+    CHECK(result.err.contains(file + ":7: offsets("));
   }
 }
 
@@ -100,7 +100,7 @@ TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
 TEST_CASE("assign rejects a name with a control character", "[cli]") {
   const testing::CliResult ran = testing::run_cli({"assign", "range", "--topic", "t:2", "--member", "a\x1b:t"});
   CHECK(ran.code == exit_code::usage);
-  CHECK((ran.out + ran.err).find('\x1b') == std::string::npos);
+  CHECK(!(ran.out + ran.err).contains('\x1b'));
 }
 
 TEST_CASE("state shows escape sequences as text", "[cli]") {

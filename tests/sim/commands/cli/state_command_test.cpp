@@ -33,12 +33,12 @@ TEST_CASE("state shows the problems that are in force at that time", "[cli][stat
                       {{"--at", "12s", "--set", "duration=100h", "--max-events", "30000"}, false}};
   for (const Row& row : rows) {
     std::vector<std::string> command{"state", file, "--json"};
-    command.insert(command.end(), row.options.begin(), row.options.end());
+    command.append_range(row.options);
     const testing::CliResult ran = testing::run_cli(command);
     CAPTURE(row.options, ran.out, ran.err);
     CHECK(ran.code == exit_code::holds);
     CHECK_THAT(ran.out, Catch::Contains(R"("problems": [)"));
-    CHECK((ran.out.find(R"("kind": "outage")") != std::string::npos) == row.outage);
+    CHECK((ran.out.contains(R"("kind": "outage")")) == row.outage);
   }
 }
 

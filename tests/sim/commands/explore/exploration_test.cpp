@@ -77,9 +77,8 @@ TEST_CASE("the delivery mode decides whether a crash loses or duplicates output,
     CHECK(exploration->path.participants.size() == 4);
     CHECK(exploration->path.participants.front().target == "biller");
   }
-  const auto any = [](const Exploration& found, std::int64_t ProcessingOutcome::*count) {
-    return std::any_of(found.crashes.begin(), found.crashes.end(),
-                       [&](const auto& crash) { return crash.outcome.*count > 0; });
+  const auto any = [](const Exploration& found, std::int64_t ProcessingOutcome::* count) {
+    return std::ranges::any_of(found.crashes, [&](const auto& crash) { return crash.outcome.*count > 0; });
   };
   CHECK(any(at_least_once, &ProcessingOutcome::twice));
   CHECK_FALSE(any(at_least_once, &ProcessingOutcome::missing));
@@ -194,7 +193,7 @@ TEST_CASE("a crash that makes run list a harm to any client is harmful, and a pa
       REQUIRE(loaded.scenarios.size() == 1);
       const std::optional<Result> run = run_recorded(std::make_shared<const Scenario>(loaded.scenarios.front()), {});
       CHECK(run->holds());
-      CHECK(std::any_of(run->expectations.begin(), run->expectations.end(), [&](const ExpectationResult& line) {
+      CHECK(std::ranges::any_of(run->expectations, [&](const ExpectationResult& line) {
         return line.text == std::string{row.metric} + "(" + row.client + ") == " + std::to_string(count);
       }));
     }

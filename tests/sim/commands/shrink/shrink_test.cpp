@@ -38,7 +38,7 @@ topics: { orders: {} }
 producers: { checkout: { topic: orders, rate: 10/s } }
 )";
 
-bool contains(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+bool contains(const std::string& text, const std::string& part) { return text.contains(part); }
 
 Scenario scenario_of(const std::string& text) {
   const Loaded loaded = load_scenario("s.yaml", text);

@@ -72,7 +72,7 @@ consumers:
                             .at(0);
   const auto shows = [&](Duration time, const Message& part) {
     const Beliefs state = beliefs_at(scenario, kStart + time).value();
-    return state.partitions.at(0).beliefs.back().description.text().find(part.text()) != std::string::npos;
+    return state.partitions.at(0).beliefs.back().description.text().contains(part.text());
   };
   CHECK(shows(8s, {"state.client.stored", {{"offset", 7}}}));
   CHECK(shows(8s, {"state.client.nothing-committed"}));

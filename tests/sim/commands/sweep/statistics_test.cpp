@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "sim/commands/sweep/axis.hpp"
+#include "sim/common/util/strings.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {
@@ -65,9 +66,9 @@ TEST_CASE("lists and ranges give the values, the kind and the numbers of an axis
     node.text = row.written;
     const SweepAxis axis = read_axis(row.path, node, {}, diagnostics);
     REQUIRE_FALSE(diagnostics.has_errors());
-    std::string values;
-    for (const SweepValue& value : axis.values) values += (values.empty() ? "" : " ") + value.text;
-    CHECK(values == row.values);
+    std::vector<std::string> values;
+    for (const SweepValue& value : axis.values) values.push_back(value.text);
+    CHECK(joined(values, " ") == row.values);
     CHECK(axis.kind == row.kind);
     CHECK(axis.values.back().number.value_or(0) == row.last);
   }

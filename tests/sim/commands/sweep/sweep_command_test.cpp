@@ -3,6 +3,8 @@
 #include <filesystem>
 #include <map>
 
+#include <fmt/format.h>
+
 #include "sim/commands/sweep/definition.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/util/files.hpp"
@@ -46,7 +48,7 @@ struct Study {
     Words paths;
     for (int i = 0; i < count; ++i) {
       Words options = words;
-      options.insert(options.end(), {"--shard", std::to_string(i) + "/" + std::to_string(count)});
+      options.insert(options.end(), {"--shard", fmt::format("{}/{}", i, count)});
       const testing::CliResult shard = sweep(options);
       REQUIRE(shard.code == 0);
       paths.push_back(scratch.write(shard.out, "part" + std::to_string(i)));
@@ -65,7 +67,7 @@ struct Study {
   }
 };
 
-bool mentions(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+bool mentions(const std::string& text, const std::string& part) { return text.contains(part); }
 
 std::string replaced(std::string text, const std::string& old_part, const std::string& new_part) {
   return text.replace(text.find(old_part), old_part.size(), new_part);
@@ -240,7 +242,7 @@ TEST_CASE("the saved scenario runs with the properties files that an axis names"
   CHECK(mentions(files.at("a.properties"), "batch.size=100"));
   for (const auto& [name, content] : files) CHECK_FALSE(mentions(content, "hunter2"));
   Words again{"sweep", study.scratch.path("merged/scenario/s.yaml"), "--json"};
-  again.insert(again.end(), axis.begin(), axis.end());
+  again.append_range(axis);
   CHECK(testing::run_cli(again).out == files.at("runs.ndjson"));
 }
 
@@ -272,8 +274,7 @@ sweep: { vary: { producers.p.rate: [poisson(80/s), poisson(200/s)] } }
   } table[] = {{4, "mean", 50, 196}, {4, "difference", 30, 196}, {7, "mean", 100 * above_50, 200}};
   for (int sweep = 0; sweep < 200; ++sweep) {
     const std::string directory = std::to_string(sweep);
-    study.sweep_into(directory,
-                     {"--jobs", "1", "--seeds", std::to_string(5 * sweep + 1) + ".." + std::to_string(5 * sweep + 5)});
+    study.sweep_into(directory, {"--jobs", "1", "--seeds", fmt::format("{}..{}", 5 * sweep + 1, 5 * sweep + 5)});
     const Csv csv = parse_csv(read_file(study.scratch.path(directory + "/summary.csv")));
     for (auto& interval : table)
       if (csv.number(interval.row, csv.column(interval.column + "_low")) <= interval.truth &&

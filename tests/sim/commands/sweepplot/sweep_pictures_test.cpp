@@ -126,7 +126,7 @@ TEST_CASE("a sweep suggests a warm start only if that leaves the start-up out", 
         group);
     const testing::CliResult result = testing::run_cli({"sweep", file, "--seeds", "2"});
     REQUIRE(result.code == exit_code::holds);
-    return result.out.find("start: warm") != std::string::npos;
+    return result.out.contains("start: warm");
   };
   CHECK(suggests(" } }\n"));
   CHECK(!suggests(" } }\nstart: warm\n"));
@@ -162,7 +162,7 @@ TEST_CASE("plot refuses an incomplete sweep", "[sweep-pictures]") {
     write_file(directory / "runs.ndjson", runs.substr(0, runs.size() / 2));
     const testing::CliResult result = testing::run_cli({"plot", directory.string()});
     CHECK(result.code == exit_code::usage);
-    CHECK(result.err.find("incomplete") != std::string::npos);
+    CHECK(result.err.contains("incomplete"));
   }
 }
 

@@ -27,7 +27,7 @@ Example example_of(const test::Case& row) {
   const Loaded loaded = load_scenario("example.yaml", row.input);
   INFO(row.title << "\n" << render(loaded.diagnostics, false));
   REQUIRE(loaded.scenarios.size() == 1);
-  const auto has = [&](const char* word) { return row.expected.find(word) != std::string::npos; };
+  const auto has = [&](const char* word) { return row.expected.contains(word); };
   Example example{row.input, loaded.scenarios.front(), {.client = "g"}, {}};
   if (has("about the pipeline")) example.symptom.client = "pipe";
   example.finding.partition_names = {"t-0"};

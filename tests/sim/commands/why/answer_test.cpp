@@ -47,7 +47,7 @@ TEST_CASE("an answer has the right cause, facts and fixes", "[why][table]") {
     const testing::CliResult answer = ask(row.title + " --json", row.input);
     INFO(row.title << "\n" << row.input);
     INFO(answer.err);
-    REQUIRE((answer.err.empty() || row.input.find("# with a warning") != std::string::npos));
+    REQUIRE((answer.err.empty() || row.input.contains("# with a warning")));
     CHECK(test::unmet_patterns(answer.out, row.expected) == "");
   }
 }

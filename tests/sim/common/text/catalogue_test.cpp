@@ -67,7 +67,7 @@ Ids literal_ids() {
   add_literals(test::read_text(test::source_path("sim/scenario/schema/librdkafka_settings.inc")), others);
   std::erase_if(literals, [&](const std::string& literal) {
     if (others.contains(literal) || literal.ends_with(".csv") || literal.ends_with(".json")) return true;
-    const bool id = literal.find('.') != std::string::npos && prefixes.contains(first_word(literal));
+    const bool id = literal.contains('.') && prefixes.contains(first_word(literal));
     return literal != "clauses" && (!id || literal.ends_with('.') || literal.ends_with('-'));
   });
   return literals;
@@ -132,7 +132,7 @@ TEST_CASE("the braces and brackets of every template are balanced", "[text]") {
         ++i;
       else if (open.ends_with(next == '}' ? '{' : '[') && (next == '}' || next == ']'))
         open.pop_back();
-      else if (std::string_view{"{}[]"}.find(next) != std::string_view::npos)
+      else if (std::string_view{"{}[]"}.contains(next))
         open += next;
     }
     INFO(entry.id);

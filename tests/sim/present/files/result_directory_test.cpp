@@ -1,10 +1,13 @@
 // How publishing a result changes a directory. The tests compare its contents before and after.
-#include "sim/common/util/input_files.hpp"
 #include "sim/present/files/result_directory.hpp"
+#include "sim/common/util/input_files.hpp"
+#include "sim/common/util/strings.hpp"
 
 #include <unistd.h>
 
 #include <sstream>
+
+#include <fmt/format.h>
 
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -48,9 +51,9 @@ class TestDirectory {
       if (entry.is_regular_file() && entry.path().filename() != FileList::kName)
         contents[path] = "=" + read_file(entry);
     }
-    std::string text;
-    for (const auto& [path, content] : contents) text.append(text.empty() ? "" : " ").append(path).append(content);
-    return text;
+    std::vector<std::string> texts;
+    for (const auto& [path, content] : contents) texts.push_back(path + content);
+    return joined(texts, " ");
   }
 
  private:
@@ -173,8 +176,7 @@ TEST_CASE("a result goes to a new folder if a conflict appears during the run", 
   ResultDirectory directory{folder.root()};
   write(directory, "a=1 s/b=1");
   folder.put("a=mine");
-  CHECK(error_of([&] { directory.publish(); }).find("the new result is in " + (folder.root() / "new-1").string()) !=
-        std::string::npos);
+  CHECK(error_of([&] { directory.publish(); }).contains("the new result is in " + (folder.root() / "new-1").string()));
   CHECK(folder.state() == "a=mine new-1/a=1 new-1/s/b=1");
 }
 
@@ -292,7 +294,7 @@ TEST_CASE("the file list cannot name files outside the directory", "[report][dis
   fs::create_directory_symlink("../real", folder.root() / "r/link");
   const std::string hash = hash_of(folder.root() / "outside");
   write_file(folder.root() / "r" / FileList::kName,
-             hash + "  ../outside\n" + hash + "  link/a\n" + hash + "  /etc/hostname\nnonsense\n");
+             fmt::format("{}  ../outside\n{}  link/a\n{}  /etc/hostname\nnonsense\n", hash, hash, hash));
   CHECK(FileList::read(folder.root() / "r").files.size() == 1);
   {
     ResultDirectory directory{folder.root() / "r"};

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "sim/commands/runner/recorded_run.hpp"
+#include "sim/common/util/strings.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -29,15 +30,15 @@ nlohmann::json followed_page(const std::string& yaml) {
 
 // Such as "send p, partition broker 1, request broker 1". The followers fetch in any order, so they have no name.
 std::string followed_route(const nlohmann::json& record) {
-  std::string text;
+  std::vector<std::string> stages;
   double previous = 0;
   for (const nlohmann::json& stage : record["stages"]) {
     const std::string kind = stage["kind"].get<std::string>(), who = stage["who"].get<std::string>();
-    text += (text.empty() ? "" : ", ") + kind + (kind == "replicated" ? "" : " " + who);
+    stages.push_back(kind + (kind == "replicated" ? "" : " " + who));
     CHECK(stage["t"].get<double>() >= previous);
     previous = stage["t"].get<double>();
   }
-  return text;
+  return joined(stages, ", ");
 }
 
 nlohmann::json followed_stage(const nlohmann::json& record, const std::string& kind) {

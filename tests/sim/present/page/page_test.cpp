@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/commands/runner/recorded_run.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/page/page_file.hpp"
 #include "sim/record/replay/curve.hpp"
 #include "sim/record/replay/json_helpers.hpp"
@@ -37,10 +38,9 @@ double value_at(const std::vector<page::Curve::Point>& points, std::int64_t at) 
 
 // The states of a machine in order: "running, crashed, starting, running".
 std::string states(const PageJson& data, const std::string& machine) {
-  std::string text;
-  for (const PageJson& step : data["machines"][machine])
-    text += (text.empty() ? "" : ", ") + step[1].get<std::string>();
-  return text;
+  std::vector<std::string> names;
+  for (const PageJson& step : data["machines"][machine]) names.push_back(step[1].get<std::string>());
+  return joined(names, ", ");
 }
 
 const char* const kLeaderDies = R"(name: leader dies
@@ -210,7 +210,7 @@ timeline: [ { at: 10s, power_loss: all brokers, for: 2s } ]
   const auto shows_loss = [&](const PageJson& line) {
     return line["kind"] == "bad" && line["t"] == data["lost"][0]["gone"];
   };
-  CHECK(std::any_of(data["story"].begin(), data["story"].end(), shows_loss));
+  CHECK(std::ranges::any_of(data["story"], shows_loss));
   CHECK(states(data, "broker 3").starts_with("running, without power"));
 }
 
@@ -236,13 +236,13 @@ TEST_CASE("text from the user is escaped in a report", "[page]") {
       {{"a</script>", "{\"scenario\":\"</script><b>\"}\n"}}, {{"x.yaml", "<!-- {{DATA}}"}}, "run"};
   const std::string html = page_html(contents, "<b>{{PROGRAM}}</b> & more");
   CHECK(is_page(html));
-  CHECK(html.find("<title>&lt;b>{{PROGRAM}}&lt;/b> &amp; more</title>") != std::string::npos);
-  CHECK(html.find("</script><b>") == std::string::npos);
-  CHECK(html.find("<!-- {{DATA}}") == std::string::npos);
+  CHECK(html.contains("<title>&lt;b>{{PROGRAM}}&lt;/b> &amp; more</title>"));
+  CHECK(!html.contains("</script><b>"));
+  CHECK(!html.contains("<!-- {{DATA}}"));
   const PageJson document = PageJson::parse(page_document(contents));
   CHECK(document["runs"][0]["run"]["scenario"] == "</script><b>");
   CHECK(!is_page("<!DOCTYPE html><title>mine</title>"));
-  CHECK(html.find("id=\"engine\"") == std::string::npos);
+  CHECK(!html.contains("id=\"engine\""));
   CHECK(!document.contains("live"));
 }
 
@@ -250,8 +250,7 @@ TEST_CASE("a report with the engine contains the overrides and data files of its
   PageContents contents{{{"", "{}"}}, {{"x.yaml", "name: x"}}, "run", {}};
   contents.engine = PageEngine{R"({"version":"1</script>"})", {"seed=3"}, {{"samples.csv", "1ms"}}};
   const std::string html = page_html(contents, "x");
-  CHECK(html.find("<script type=\"application/json\" id=\"engine\">{\"version\":\"1\\u003c/script>\"}</script>") !=
-        std::string::npos);
+  CHECK(html.contains("<script type=\"application/json\" id=\"engine\">{\"version\":\"1\\u003c/script>\"}</script>"));
   CHECK(PageJson::parse(page_document(contents))["live"] ==
         PageJson::parse(R"({"sets": ["seed=3"], "data": [{"file": "samples.csv", "text": "1ms"}]})"));
 }

@@ -1,14 +1,15 @@
 #include "sim/present/plot/axis.hpp"
 
+#include "sim/common/util/strings.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 std::string labels(const Axis& axis) {
-  std::string text;
-  for (const Tick& tick : axis.ticks) text += (text.empty() ? "" : " | ") + tick.label;
-  return text;
+  std::vector<std::string> texts;
+  for (const Tick& tick : axis.ticks) texts.push_back(tick.label);
+  return joined(texts, " | ");
 }
 
 }  // namespace

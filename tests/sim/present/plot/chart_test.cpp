@@ -113,8 +113,7 @@ producers: { p: { topic: t, rate: 20/s, value.size: 10KB, config: { buffer.memor
 TEST_CASE("a broker that halts as soon as its disk is filled has one bar", "[plot]") {
   const Chart chart = chart_for(record(kPipeline + "timeline: [{ at: 8s, fill_disk: broker 2 }]"));
   const std::vector<HeaderItem>& faults = chart.columns.at(0).faults;
-  CHECK(std::count_if(faults.begin(), faults.end(),
-                      [](const HeaderItem& item) { return item.label.find("full disk") != std::string::npos; }) == 1);
+  CHECK(std::ranges::count_if(faults, [](const HeaderItem& item) { return item.label.contains("full disk"); }) == 1);
 }
 
 TEST_CASE("the cause of a lasting latency covers its period, and not only one slow record", "[plot]") {
@@ -324,7 +323,7 @@ TEST_CASE("a crowded header keeps every bar, and its labels are whole and apart 
     CHECK(strip.height <= 7.5);
     check_no_overlap(strip.labels, 100 / width, 1);
     for (const TextLabel& label : strip.labels) {
-      CHECK(label.text.find("...") == std::string::npos);
+      CHECK(!label.text.contains("..."));
       CHECK(label.x + text_width(label.text) * 100 / width <= 100 + 2 * 100 / width);
     }
   }

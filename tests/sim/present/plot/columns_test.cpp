@@ -85,8 +85,7 @@ TEST_CASE("a partition's strip changes its colour at the time of the row with th
       "20,2,1,2,2\n");
   const std::string boxes = lay_out(slide_chart({run}, {.plots = {"availability"}})).at("boxes");
   INFO(boxes);
-  for (const char* span : {"\n0\t10\t", "\n10\t20\t", "\n0\t15\t", "\n15\t20\t"})
-    CHECK(boxes.find(span) != std::string::npos);
+  for (const char* span : {"\n0\t10\t", "\n10\t20\t", "\n0\t15\t", "\n15\t20\t"}) CHECK(boxes.contains(span));
 }
 
 }  // namespace kafkasim::sim

@@ -51,7 +51,7 @@ std::string row_text(const JsonValue& excerpt, std::size_t row) {
 // The first row in which the order breaks, or 0.
 std::size_t breaking_row(const JsonValue& excerpt) {
   for (std::size_t row = 1; row < excerpt["rows"].elements().size(); ++row)
-    if (row_text(excerpt, row).find('!') != std::string::npos) return row;
+    if (row_text(excerpt, row).contains('!')) return row;
   return 0;
 }
 
@@ -201,7 +201,7 @@ variants:
   CHECK(captions(chart) == std::vector<std::string>{"Partition", "Latency:", "Lag:"});
   std::size_t joins = 0;
   for (const Panel& panel : chart.panels)
-    for (const TextLabel& label : panel.labels) joins += label.text.find("g/4") != std::string::npos ? 1 : 0;
+    for (const TextLabel& label : panel.labels) joins += label.text.contains("g/4") ? 1 : 0;
   CHECK(joins == join.runs.size());
 }
 
@@ -254,8 +254,7 @@ TEST_CASE("a truncation, records at risk and lost writes are drawn", "[plot]") {
   for (const Curve::Point& level : isolated.runs[0].points(&RunData::availability, "t-0 serving"))
     if (level.x > 10.1 && level.x < 25) CHECK(level.y < 3);
   const std::vector<Box> boxes = slide_chart(isolated.runs, {.plots = {"availability"}}).panels.back().boxes;
-  CHECK(
-      std::any_of(boxes.begin(), boxes.end(), [](const Box& box) { return box.colour == Hue::lost && box.left < 11; }));
+  CHECK(std::ranges::any_of(boxes, [](const Box& box) { return box.colour == Hue::lost && box.left < 11; }));
   const Recorded spared{start + "timeline: [{ at: 10s, cut: broker 1, from: [broker 2, broker 3], for: 5s }]"};
   const std::vector<Curve> curves = slide_chart(spared.runs, {.plots = {"durability"}}).panels.back().curves;
   double at_risk = 0;

@@ -66,8 +66,7 @@ const std::vector<RunData>& crash_runs() {
 }
 
 const RunData& crash_run(const std::string& variant) {
-  return *std::find_if(crash_runs().begin(), crash_runs().end(),
-                       [&](const RunData& run) { return run.variant == variant; });
+  return *std::ranges::find_if(crash_runs(), [&](const RunData& run) { return run.variant == variant; });
 }
 
 double final_value(const Csv& series, const std::string& column) {
@@ -124,7 +123,7 @@ timeline: [{ at: 14s, crash: g/1 }]
 )");
   const auto at_17_s = [&](Csv RunData::*series) {
     const Points points = runs.front().points(series, "g");
-    return std::find_if(points.begin(), points.end(), [](const auto& point) { return point.x >= 17; })->y;
+    return std::ranges::find_if(points, [](const auto& point) { return point.x >= 17; })->y;
   };
   CHECK(at_17_s(&RunData::repeats) > 0);
   CHECK(at_17_s(&RunData::lag) + at_17_s(&RunData::repeats) == Approx(at_17_s(&RunData::committed_lag)).margin(1));
@@ -211,8 +210,8 @@ TEST_CASE("each client has its own colour and label, and the advice on other cli
     CHECK(colours.size() == kMaxSharedLines);
   }
   const Slide chart = slide_chart(runs, options);
-  CHECK(chart.advice.find("--client") != std::string::npos);
-  for (const auto& [file, text] : lay_out(chart)) CHECK(text.find("choose") == std::string::npos);
+  CHECK(chart.advice.contains("--client"));
+  for (const auto& [file, text] : lay_out(chart)) CHECK(!text.contains("choose"));
 }
 
 TEST_CASE("each plot that a scenario can name has a picture", "[plot]") {
@@ -239,8 +238,7 @@ TEST_CASE("any number of runs fits one overview, and the other plots get more pa
     if (count > 7) continue;
     const std::vector<Plot> plots = plots_of(runs);
     CHECK(plots.front().name == "overview");
-    CHECK(std::any_of(plots.begin(), plots.end(), [](const Plot& plot) { return plot.name == "committed_lag-2"; }) ==
-          (count > 6));
+    CHECK(std::ranges::any_of(plots, [](const Plot& plot) { return plot.name == "committed_lag-2"; }) == (count > 6));
   }
 }
 
@@ -251,7 +249,7 @@ TEST_CASE("plot lists the overview first", "[plot]") {
   CHECK(testing::run_cli({"plot", folder.path("out")}).out.starts_with(folder.path("out/overview.svg")));
   CHECK(std::filesystem::exists(folder.path("out/overview.png")));
   // An SVG viewer knows no font family with a style in its name.
-  CHECK(read_file(folder.path("out/overview.svg")).find("Sans:Bold") == std::string::npos);
+  CHECK(!read_file(folder.path("out/overview.svg")).contains("Sans:Bold"));
 }
 
 }  // namespace kafkasim::sim

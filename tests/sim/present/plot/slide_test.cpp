@@ -48,7 +48,7 @@ const Recorded& crash() {
 std::size_t labels_with(const Slide& chart, const std::string& text) {
   std::size_t count = 0;
   for (const Panel& panel : chart.panels)
-    for (const TextLabel& label : panel.labels) count += label.text.find(text) == std::string::npos ? 0 : 1;
+    for (const TextLabel& label : panel.labels) count += !label.text.contains(text) ? 0 : 1;
   return count;
 }
 
@@ -66,8 +66,7 @@ TEST_CASE("the default picture has the lost records, the lag and the latency, un
           "[plot]") {
   std::vector<RunData> runs = crash().runs;
   const auto rows = [](const Slide& chart) {
-    return std::count_if(chart.panels.begin(), chart.panels.end(),
-                         [](const Panel& row) { return !row.caption.empty(); });
+    return std::ranges::count_if(chart.panels, [](const Panel& row) { return !row.caption.empty(); });
   };
   const Slide chart = slide_chart(runs, {});
   REQUIRE(rows(chart) == 2);
@@ -158,11 +157,11 @@ timeline: [{ at: 20s, crash: g/3, for: 10s }]
 )")
                                           .front(),
                                       {});
-  const auto pause = std::find_if(result.findings.begin(), result.findings.end(),
-                                  [](const Finding& finding) { return finding.symptom.id() == "finding.pause"; });
+  const auto pause = std::ranges::find_if(
+      result.findings, [](const Finding& finding) { return finding.symptom.id() == "finding.pause"; });
   REQUIRE(pause != result.findings.end());
   CHECK(pause->part == 2);
-  CHECK(pause->symptom.text().find("4 more") != std::string::npos);
+  CHECK(pause->symptom.text().contains("4 more"));
 }
 
 TEST_CASE("the pictures of losses and ordering have the counts of result.json", "[plot]") {
@@ -172,7 +171,7 @@ TEST_CASE("the pictures of losses and ordering have the counts of result.json", 
     const JsonValue counts = crash().runs[r].result["records"]["p"];
     CHECK(highest(lost.panels.back().curves[r].points) == number_of(counts["lost"]));
     const std::vector<Area>& areas = order.panels[r].areas;
-    CHECK(std::any_of(areas.begin(), areas.end(), [](const Area& area) { return area.colour == Hue::reordered; }) ==
+    CHECK(std::ranges::any_of(areas, [](const Area& area) { return area.colour == Hue::reordered; }) ==
           (number_of(counts["reordered"]) > 0));
   }
 }
@@ -229,7 +228,7 @@ timeline: [{ at: 0s, quota: limited, producer_byte_rate: 300KB/s }]
   for (const auto& [file, text] : lay_out(slide_chart(producers.runs, {.plots = {"latency-split"}}))) data += text;
   for (const char* label : {"compressing", "limited", "plain", "throttled"}) {
     INFO(label);
-    CHECK(data.find(label) != std::string::npos);
+    CHECK(data.contains(label));
   }
 }
 
@@ -256,11 +255,11 @@ TEST_CASE("plot -o writes the format of the extension, and keeps the old picture
   CHECK(read_file(picture) == "old");
   for (const auto& [name, start] : {std::pair{"a.png", "\x89PNG"}, {"a.pdf", "%PDF"}, {"a.svg", "<?xml"}}) {
     const auto drawn = testing::run_cli({"plot", result, "--metric", "lag(g)", "-o", crash().folder.path(name)});
-    if (drawn.err.find("gnuplot is not installed") != std::string::npos) return;
+    if (drawn.err.contains("gnuplot is not installed")) return;
     REQUIRE(drawn.code == 0);
     CHECK(read_file(crash().folder.path(name)).starts_with(start));
   }
-  CHECK(read_file(crash().folder.path("a.svg")).find("<title>") == std::string::npos);
+  CHECK(!read_file(crash().folder.path("a.svg")).contains("<title>"));
 }
 
 TEST_CASE("plot of a scenario names its picture, and replaces only its own", "[plot][soak]") {
@@ -274,7 +273,7 @@ TEST_CASE("plot of a scenario names its picture, and replaces only its own", "[p
   const auto third = testing::run_cli({"plot", scenario});
   const std::string kept = read_file(name);
   std::filesystem::current_path(before);
-  if (first.err.find("gnuplot is not installed") != std::string::npos) return;
+  if (first.err.contains("gnuplot is not installed")) return;
   CHECK(first.out == name + "\n");
   CHECK(second.code == 0);
   CHECK(third.code == 2);
@@ -285,7 +284,7 @@ TEST_CASE("report accepts a scenario", "[plot][soak]") {
   const testing::Scratch folder;
   const auto written = testing::run_cli({"report", folder.write(kHealthy), "-o", folder.path("page.html")});
   REQUIRE(written.code == 0);
-  CHECK(read_file(folder.path("page.html")).find("</html>") != std::string::npos);
+  CHECK(read_file(folder.path("page.html")).contains("</html>"));
 }
 
 TEST_CASE("a lesson has its answer above the table, unless it was changed", "[cli]") {
@@ -297,9 +296,9 @@ TEST_CASE("a lesson has its answer above the table, unless it was changed", "[cl
   CHECK(text.find("\nTimeline") < text.find("\nResult"));
   CHECK(text.find("\nResult") < text.find("\n  Answer: "));
   CHECK(text.find("\n  Answer: ") < text.find("\nMeasurements"));
-  CHECK(text.find(" == ") == std::string::npos);
-  CHECK(summary({"--all"}).find(" == ") != std::string::npos);
-  CHECK(summary({"--set", "cluster.brokers=4"}).find("Answer: ") == std::string::npos);
+  CHECK(!text.contains(" == "));
+  CHECK(summary({"--all"}).contains(" == "));
+  CHECK(!summary({"--set", "cluster.brokers=4"}).contains("Answer: "));
 }
 
 }  // namespace kafkasim::sim::slide_test

@@ -65,7 +65,7 @@ producers:
   CHECK(drawn_plot(scenario, "availability").panels.back().rows.back().label == "last-0");
   CHECK(drawn_plot(scenario, "latency-split").panels.back().rows.back().label == "slow");
   const std::vector<TextLabel> labels = drawn_plot(scenario, "ownership").panels.at(1).labels;
-  CHECK(std::any_of(labels.begin(), labels.end(), [](const TextLabel& label) { return label.text == "crashing"; }));
+  CHECK(std::ranges::any_of(labels, [](const TextLabel& label) { return label.text == "crashing"; }));
 }
 
 TEST_CASE("a worse client replaces a better one among the drawn values", "[plot]") {
@@ -83,9 +83,9 @@ TEST_CASE("a statistic under --metric is marked as cumulative", "[plot][soak]") 
   for (const bool is_statistic : {true, false}) {
     const testing::CliResult result = testing::run_cli(
         {"plot", file, "--metric", is_statistic ? "latency(p, p99)" : "count(isr(t-0))", "-o", picture});
-    if (result.err.find("gnuplot is not installed") != std::string::npos) return;
-    CHECK((read_file(picture).find("since the start") != std::string::npos) == is_statistic);
-    CHECK((result.err.find("--plot latency") != std::string::npos) == is_statistic);
+    if (result.err.contains("gnuplot is not installed")) return;
+    CHECK((read_file(picture).contains("since the start")) == is_statistic);
+    CHECK((result.err.contains("--plot latency")) == is_statistic);
   }
 }
 
@@ -99,9 +99,9 @@ TEST_CASE("the key plots accepts metrics", "[plot]") {
   REQUIRE(rows[0].lines.size() == 2);
   CHECK(rows[0].lines[0].quantity == "first");
 
-  const std::string line = ":" + std::to_string(std::count(scenario.begin(), scenario.end(), '\n') + 1) + ":";
+  const std::string line = ":" + std::to_string(std::ranges::count(scenario, '\n') + 1) + ":";
   for (const char* plots : {"plots: [isr(t-0)]\n", "plots: [lag(nobody)]\n", "plots: [lost(p), lost(p)]\n"})
-    CHECK(testing::run_cli({"check", folder.write(scenario + plots)}).err.find(line) != std::string::npos);
+    CHECK(testing::run_cli({"check", folder.write(scenario + plots)}).err.contains(line));
 }
 
 }  // namespace kafkasim::sim::visible_outages_test

@@ -441,14 +441,13 @@ bool describes(const std::string& fact, const std::string& line) {
   words >> word;
   if (!(line + " ").starts_with(word + " ")) return false;
   while (words >> word)
-    if ((line + " ").find(" " + word + " ") == std::string::npos) return false;
+    if (!(line + " ").contains(" " + word + " ")) return false;
   return true;
 }
 
 bool some_case_has(const std::string& words) {
-  return std::any_of(kFactCases.begin(), kFactCases.end(), [&](const FactCase& row) {
-    return std::any_of(row.facts.begin(), row.facts.end(),
-                       [&](const std::string& line) { return describes(words, line); });
+  return std::ranges::any_of(kFactCases, [&](const FactCase& row) {
+    return std::ranges::any_of(row.facts, [&](const std::string& line) { return describes(words, line); });
   });
 }
 
@@ -462,8 +461,7 @@ TEST_CASE("a run records the reasons for what happened", "[record][soak]") {
   const std::vector<std::string> lines =
       testing::fact_lines(recorder.finish(simulation.world()), simulation.view().names());
   for (const std::string& fact : row.facts) {
-    if (std::any_of(lines.begin(), lines.end(), [&](const std::string& line) { return describes(fact, line); }))
-      continue;
+    if (std::ranges::any_of(lines, [&](const std::string& line) { return describes(fact, line); })) continue;
     std::string recorded;
     for (const std::string& line : lines)
       if (describes(fact.substr(0, fact.find(' ')), line)) recorded += "\n  " + line;

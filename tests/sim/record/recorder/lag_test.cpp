@@ -76,7 +76,7 @@ consumers: { g: { topics: [t], commit: none, config: { auto.offset.reset: earlie
 )")
                             .front();
   const std::string document = result_document({*run_recorded(scenario, {})});
-  CHECK(document.find(R"("g": {"peak": null, "at_end": null)") != std::string::npos);
+  CHECK(document.contains(R"("g": {"peak": null, "at_end": null)"));
 }
 
 TEST_CASE("a send() that is still blocked at the end counts as blocked time", "[report]") {

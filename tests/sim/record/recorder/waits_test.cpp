@@ -5,6 +5,9 @@
 #include <sstream>
 #include <string>
 
+#include <fmt/format.h>
+
+#include "sim/common/util/strings.hpp"
 #include "sim/record/facts/control_facts.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
@@ -78,7 +81,7 @@ class Sampled : EventObserver {
     std::vector<WaitId> targets;
     const auto covers = [sample](SampleRange range) { return range.first <= sample && sample < range.end; };
     for (const WaitEdge& edge : facts.edges)
-      if (edge.from == id && std::any_of(edge.samples.begin(), edge.samples.end(), covers)) targets.push_back(edge.to);
+      if (edge.from == id && std::ranges::any_of(edge.samples, covers)) targets.push_back(edge.to);
     if (targets.empty()) shares[chain] += time;
     for (const WaitId target : targets)
       walk(target, sample, chain + " ", time / static_cast<double>(targets.size()), shares);
@@ -314,14 +317,14 @@ TEST_CASE("impairments follow the state of hosts and links", "[waits]") {
   };
   for (const auto& [setup, expected] : cases) {
     const Sampled run{setup.yaml(20)};
-    std::string found;
+    std::vector<std::string> found;
     for (std::size_t id = 0; id < run.impairments.size(); ++id) {
       const Impairment& impairment = run.impairments[id];
-      found += (id == 0 ? "" : ", ") + run.label(id) + " " + std::to_string((impairment.begin.at - kStart) / 1s) + "-";
-      if (impairment.end.known()) found += std::to_string((impairment.end.at - kStart) / 1s);
+      found.push_back(fmt::format("{} {}-", run.label(id), (impairment.begin.at - kStart) / 1s));
+      if (impairment.end.known()) found.back() += std::to_string((impairment.end.at - kStart) / 1s);
     }
     INFO(setup.yaml(20));
-    CHECK(found == expected);
+    CHECK(joined(found, ", ") == expected);
   }
 }
 // clang-format on
@@ -363,7 +366,7 @@ TEST_CASE("backlogs, progress and activities have the numbers of the run", "[wai
             .producer = "rate: 1/s, start: 30s",
             .group = "start: 1s, process: 1s, config: {auto.offset.reset: earliest, max.poll.records: 100}"}
           .yaml(10)};
-  const auto root = std::find_if(run.facts.roots.begin(), run.facts.roots.end(), [&](const WaitRoot& candidate) {
+  const auto root = std::ranges::find_if(run.facts.roots, [&](const WaitRoot& candidate) {
     return run.facts.waits[candidate.wait].kind == WaitKind::consume;
   });
   REQUIRE(root != run.facts.roots.end());

@@ -3,7 +3,10 @@
 #include <numeric>
 #include <string>
 
+#include <fmt/format.h>
+
 #include "core/base/ids.hpp"
+#include "sim/common/util/strings.hpp"
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
@@ -31,12 +34,11 @@ Takeover assigned_at_20s() {
 
 // The parts with their seconds, such as "notice 2, join 4". Parts that took no time are left out.
 std::string parts_text(const PauseSplit& split) {
-  std::string text;
+  std::vector<std::string> parts;
   for (std::size_t i = 0; i < kPauseParts; ++i)
     if (split.parts[i] != Duration{})
-      text += (text.empty() ? "" : ", ") + std::string{name(static_cast<PausePart>(i))} + " " +
-              std::to_string(split.parts[i] / 1s);
-  return text;
+      parts.push_back(fmt::format("{} {}", name(static_cast<PausePart>(i)), split.parts[i] / 1s));
+  return joined(parts, ", ");
 }
 
 PauseSplit split_at(const Takeover& takeover, std::int64_t now) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/run/world/costs.hpp"
 #include "tests/support/catch.hpp"
 
@@ -49,11 +50,8 @@ std::string source() {
   for (std::size_t i = 0; i < std::size(kDefaults); ++i)
     text << array("kSteps" + std::to_string(i), computed(kDefaults[i]).steps());
   text << "constexpr StoredTable kStored[] = {\n";
-  for (std::size_t i = 0; i < std::size(kDefaults); ++i) {
-    text << "    {{";
-    for (const std::int64_t parameter : kDefaults[i]) text << parameter << (&parameter == &kDefaults[i][3] ? "" : ", ");
-    text << "}, kSteps" << i << "},\n";
-  }
+  for (std::size_t i = 0; i < std::size(kDefaults); ++i)
+    text << "    {{" << joined(kDefaults[i], ", ") << "}, kSteps" << i << "},\n";
   text << "};\n";
   return text.str();
 }

@@ -16,7 +16,7 @@ std::vector<std::filesystem::path> files() {
   for (const auto& entry :
        std::filesystem::directory_iterator{KAFKASIM_SOURCE_DIR "/tests/sim/run/metrics/known_values"})
     found.push_back(entry.path());
-  std::sort(found.begin(), found.end());
+  std::ranges::sort(found);
   return found;
 }
 

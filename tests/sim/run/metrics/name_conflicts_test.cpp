@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/metrics/metric_table.hpp"
@@ -22,7 +24,7 @@ std::string file_of_names(std::size_t rotation) {
   std::string topics, producers, groups, entries, expect;
   std::size_t i = rotation;
   for (const std::string& name : all_names()) {
-    if (std::find(kTargets.begin(), kTargets.end(), name) != kTargets.end()) continue;
+    if (std::ranges::contains(kTargets, name)) continue;
     switch (i++ % 4) {
       case 0:
         topics += "  " + name + ": {}\n";
@@ -34,7 +36,7 @@ std::string file_of_names(std::size_t rotation) {
         break;
       case 2:
         groups += "  " + name + ": { topics: [t] }\n";
-        expect += "  - committed_lag(" + name + ", t-0) == 0\n  - owner(" + name + ", t-0) == " + name + "/1\n";
+        expect += fmt::format("  - committed_lag({}, t-0) == 0\n  - owner({}, t-0) == {}/1\n", name, name, name);
         break;
       default:
         entries += "  - { id: " + name + ", at: 1s, crash: broker 1, for: 1s }\n";

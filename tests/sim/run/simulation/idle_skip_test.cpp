@@ -1,5 +1,6 @@
 // A run that skips idle time has the outcome of a run that simulates every heartbeat.
 #include <fstream>
+#include <ranges>
 #include <set>
 #include <sstream>
 #include <string>
@@ -19,7 +20,7 @@ std::string idle_periods() {
 
 // What happened and why. Times are left out, because the two runs draw different random latencies.
 std::multiset<std::string> outcome_of(const Result& result) {
-  std::multiset<std::string> outcome{result.pending.begin(), result.pending.end()};
+  std::multiset<std::string> outcome{std::from_range, result.pending};
   // ISR expansions that are close in time share a line, so they are counted for each partition instead.
   for (const StoryLine& line : result.story)
     if (line.message().id() != "story.isr-expands") outcome.emplace(line.message().id());

@@ -28,7 +28,7 @@ const std::string kSlowdown = "timeline: [{ at: 5s, slow: g, process: 20ms, for:
 
 Result run(const std::string& text, std::uint64_t seed = 1) {
   const std::string head = "name: recovery\ntopics: { t: { partitions: 1 }, out: { partitions: 1 } }\n";
-  const std::string start = text.find("start: cold") == std::string::npos ? "start: warm\n" : "";
+  const std::string start = !text.contains("start: cold") ? "start: warm\n" : "";
   RunWatch watch;
   watch.story = false;
   return *run_recorded(testing::load_text(head + start + text, seed).front(), watch);
@@ -160,7 +160,7 @@ TEST_CASE("a client that has not recovered passes no bound, and is worse than an
   CHECK(verdicts == std::vector{false, false, false, true});
   CHECK(amount_text(Figure::recovery, kNotRecovered) == "not recovered");
   const std::string document = result_document({result});
-  CHECK(document.find(seconds_text(kNoRecovery)) == std::string::npos);
+  CHECK(!document.contains(seconds_text(kNoRecovery)));
   CHECK(time_of(stored_figures(JsonValue::parse(document)), Figure::recovery, "g") == kNoRecovery);
   const std::vector<FigureValue> slow{{Figure::recovery, ClientRole::group, "g", Duration{24h}.count()}},
       never{{Figure::recovery, ClientRole::group, "g", kNotRecovered}};
@@ -208,7 +208,7 @@ TEST_CASE("a time that the end of the traffic cuts off has a warning", "[recover
     INFO(row.line << " in " << row.duration);
     const Result result = run(kClients + "timeline: [{ id: f, at: 5s, slow: g, process: 20ms, for: 10s }]\nduration: " +
                               row.duration + "\nshow:\n  - " + row.line + "\n");
-    CHECK(std::any_of(result.warnings.begin(), result.warnings.end(), [](const RunWarning& warning) {
+    CHECK(std::ranges::any_of(result.warnings, [](const RunWarning& warning) {
             return warning.problem.id() == "warning.cut-off-time";
           }) == row.warns);
   }

@@ -100,10 +100,10 @@ TEST_CASE("the report and the command state know the owners at time 0 of a warm 
   RunWatch watch;
   watch.page = &page;
   run_recorded(testing::load_text(kGroup).front(), watch);
-  CHECK(page.find(R"("owners":[[0,"g/1",["t-0"]],[0,"g/2",["t-1"]]])") != std::string::npos);
+  CHECK(page.contains(R"("owners":[[0,"g/1",["t-0"]],[0,"g/2",["t-1"]]])"));
   const testing::Scratch scratch;
   const std::string state = testing::run_cli({"state", scratch.write(kGroup, "s.yaml"), "--at", "0s", "--json"}).out;
-  for (const char* client : {"\"p\"", "\"g/1\"", "\"g/2\""}) CHECK(state.find(client) != std::string::npos);
+  for (const char* client : {"\"p\"", "\"g/1\"", "\"g/2\""}) CHECK(state.contains(client));
 }
 
 TEST_CASE("an early fault in a warm run is explained as a fault of working clients", "[warm]") {
@@ -134,8 +134,8 @@ TEST_CASE("a scenario that cannot start warm gets an error with the reason", "[w
     const auto result = run_with(kGroup, {change});
     INFO(result.err);
     CHECK(result.code == 2);
-    CHECK(result.err.find("s.yaml:2") != std::string::npos);
-    CHECK(result.err.find(reason) != std::string::npos);
+    CHECK(result.err.contains("s.yaml:2"));
+    CHECK(result.err.contains(reason));
   }
 }
 

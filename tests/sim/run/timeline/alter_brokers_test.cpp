@@ -74,8 +74,8 @@ TEST_CASE("altering a static broker setting is an error unless the entry expects
   for (const Case& row : cases) {
     CAPTURE(row.entry);
     const Loaded loaded = load_scenario("x.yaml", kHead + "timeline:\n  - { at: 1s, " + row.entry + " }\n");
-    CHECK(render(loaded.diagnostics, false).find(row.message) != std::string::npos);
-    CHECK(render(loaded.diagnostics, false).find("error") != std::string::npos);
+    CHECK(render(loaded.diagnostics, false).contains(row.message));
+    CHECK(render(loaded.diagnostics, false).contains("error"));
   }
 }
 

@@ -1,4 +1,5 @@
 // Two entries that overlap on one machine: the states of its process, and the lines of the printed timeline.
+#include <fmt/format.h>
 #include <algorithm>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -7,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/common/util/strings.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
@@ -52,7 +54,8 @@ std::string state_of(const Host& host) {
 std::string states_in(const std::string& text) {
   Simulation simulation{testing::load_text(text, 0).at(0)};
   const World& world = simulation.world();
-  std::string states, last;
+  std::vector<std::string> states;
+  std::string last;
   for (int second = 5; second < 22; ++second) {
     const std::size_t first_entry = world.scenario().timeline.size() - 2;
     std::string state;
@@ -62,10 +65,10 @@ std::string states_in(const std::string& text) {
       if (!simulation.step()) break;
     }
     if (state.empty() || state == last) continue;
-    states += (last.empty() ? "" : ", ") + std::to_string(second) + "s " + state;
+    states.push_back(fmt::format("{}s {}", second, state));
     last = state;
   }
-  return states;
+  return joined(states, ", ");
 }
 
 nlohmann::json result_of(const std::string& text) {
@@ -125,7 +128,7 @@ TEST_CASE("a `for` that cannot start its process gets a warning", "[fault]") {
   const std::string first = GENERATE("crash, for: 10s", "shutdown, for: 1s", "shutdown, for: 10s");
   const auto warnings = result_of(scenario_with(first, "power_loss", "broker 1"))["warnings"];
   REQUIRE(warnings.size() == 1);
-  CHECK(warnings[0]["message_ids"].dump().find("warning.kept-down") != std::string::npos);
+  CHECK(warnings[0]["message_ids"].dump().contains("warning.kept-down"));
 }
 
 TEST_CASE("a crash after a shutdown of the same targets does not depend on the time of the exit", "[fault]") {

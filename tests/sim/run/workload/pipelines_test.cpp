@@ -108,13 +108,13 @@ TEST_CASE("the result names the affected inputs and the fault of the process tha
   const std::vector<AffectedInputFigures> twice = harmed_by("at_least_once", "log_end(out-0) >= 26");
   REQUIRE(twice.size() == 1);
   CHECK(twice[0].outputs == 2);
-  CHECK(twice[0].places.at(0).find("20 to 2") != std::string::npos);
-  CHECK(twice[0].fault.find("w crashed at ") != std::string::npos);
+  CHECK(twice[0].places.at(0).contains("20 to 2"));
+  CHECK(twice[0].fault.contains("w crashed at "));
   const std::vector<AffectedInputFigures> missing = harmed_by("at_most_once", "processed(g) == 24");
   REQUIRE(missing.size() == 1);
   CHECK(missing[0].outputs == 0);
   CHECK(missing[0].places.at(0).ends_with(" to 29 of in-0"));
-  CHECK(missing[0].fault.find("w crashed at ") != std::string::npos);
+  CHECK(missing[0].fault.contains("w crashed at "));
   CHECK(harmed_by("transactional", "processed(g) == 24").empty());
 }
 

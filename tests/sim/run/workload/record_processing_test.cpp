@@ -27,7 +27,7 @@ TEST_CASE("an application retries, skips or dead-letters a failed record as conf
   };
   const Lines caught_up{"committed_lag(g) == 0", "unread(g) == 0", "processed_again(g) == 0"};
   const auto with = [&caught_up](Lines lines) {
-    lines.insert(lines.end(), caught_up.begin(), caught_up.end());
+    lines.append_range(caught_up);
     return lines;
   };
   // A retry in place blocks the next record and keeps the order.

@@ -43,7 +43,7 @@ std::string quorum_violation(World& world, const What& note) {
   return {};
 }
 
-bool names_rule(const std::string& violation, const char* rule) { return violation.find(rule) != std::string::npos; }
+bool names_rule(const std::string& violation, const char* rule) { return violation.contains(rule); }
 
 QuorumRoleChanged election_of(BrokerId voter, std::int32_t epoch) {
   return {voter, QuorumRole::leader, QuorumReason::elected, epoch, voter};

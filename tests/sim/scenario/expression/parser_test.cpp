@@ -1,4 +1,5 @@
 // The grammar: what is read, and exactly what is said about what cannot be read.
+#include "sim/common/util/strings.hpp"
 #include "sim/scenario/expression/expression.hpp"
 #include "sim/scenario/expression/lexer.hpp"
 #include "tests/support/catch.hpp"
@@ -27,26 +28,26 @@ std::string show(const Comparison& comparison) {
 }
 
 std::string show(const Expression& node) {
-  const auto joined = [](const auto& parts) {
-    std::string text;
-    for (const auto& part : parts) text += (text.empty() ? "" : ", ") + show(part);
-    return text;
+  const auto show_all = [](const auto& parts) {
+    std::vector<std::string> texts;
+    for (const auto& part : parts) texts.push_back(show(part));
+    return joined(texts, ", ");
   };
   switch (node.kind) {
     case Expression::Kind::literal:
       return to_text(node.value);
     case Expression::Kind::list:
-      return "[" + joined(node.children) + "]";
+      return "[" + show_all(node.children) + "]";
     case Expression::Kind::name:
-      return node.text + "(" + joined(node.arguments) + ")";
+      return node.text + "(" + show_all(node.arguments) + ")";
     case Expression::Kind::difference:
       return "(" + show(node.children[0]) + " - " + show(node.children[1]) + ")";
     case Expression::Kind::product:
       return "(" + std::to_string(node.numerator) + "/" + std::to_string(node.denominator) + " * " +
              show(node.children[0]) + ")";
     case Expression::Kind::function:
-      return node.text + "{" + (node.id.empty() ? "" : node.id + ": ") + joined(node.children) +
-             joined(node.condition) + "}";
+      return node.text + "{" + (node.id.empty() ? "" : node.id + ": ") + show_all(node.children) +
+             show_all(node.condition) + "}";
   }
   return "?";
 }

@@ -100,7 +100,7 @@ void check_table(const std::string& path) {
     const std::string actual = imported_scenario.out + files.without_folder(messages);
     if (test::rewrites_cases() && scenario_in(actual) == scenario_in(expected)) expected = actual;
     CHECK(actual == expected);
-    CHECK((imported_scenario.out + imported_scenario.err).find("hidden") == std::string::npos);
+    CHECK(!(imported_scenario.out + imported_scenario.err).contains("hidden"));
     CHECK(imported_scenario.code == (imported_scenario.out.empty() ? exit_code::usage : exit_code::holds));
     if (!imported_scenario.out.empty() && testing::runs_row(title, 8)) check_that_it_runs(files, imported_scenario.out);
   }
@@ -174,12 +174,11 @@ TEST_CASE("every setting of a generated file is in the scenario or is listed, an
       const std::string output = result.out + result.err;
       INFO(output);
       REQUIRE(result.code == exit_code::holds);
-      CHECK(output.find("hidden") == std::string::npos);
+      CHECK(!output.contains("hidden"));
       for (const std::string& name : names) {
         INFO(name);
-        const bool is_static = name == "group.instance.id" && result.out.find("static: true") != std::string::npos;
-        CHECK((is_static || output.find(name) != std::string::npos ||
-               output.find(as_variable(name)) != std::string::npos));
+        const bool is_static = name == "group.instance.id" && result.out.contains("static: true");
+        CHECK((is_static || output.contains(name) || output.contains(as_variable(name))));
       }
       check_that_it_runs(files, result.out);
     }
@@ -192,7 +191,7 @@ TEST_CASE("a folder, UTF-16 text and a binary file are refused with their kind",
   for (const auto& [name, kind] : {std::pair{".", "folder"}, {"wide.properties", "UTF-16"}, {"kafka.tgz", "binary"}}) {
     const testing::CliResult result = testing::run_cli({"import", (files.folder / name).string()});
     CHECK(result.code == exit_code::usage);
-    CHECK(result.err.find(kind) != std::string::npos);
+    CHECK(result.err.contains(kind));
   }
 }
 

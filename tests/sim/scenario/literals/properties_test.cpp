@@ -6,6 +6,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include <fmt/format.h>
+
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/catch.hpp"
 
@@ -59,11 +61,11 @@ TEST_CASE("config: FILE uses the settings of the file, and Kafka's defaults for 
   CHECK(plain.topics[1].partitions == 4);
   CHECK(more.topics[0].partitions == 6);
   CHECK(more.topics[0].replication_factor == 2);
-  CHECK(diagnostics.find("use Kafka's default of 1") != std::string::npos);
-  CHECK(diagnostics.find("'zookeeper.connect' was removed in Kafka 4.0") != std::string::npos);
-  CHECK(diagnostics.find("settings: 'my.own'") != std::string::npos);
-  CHECK(diagnostics.find("2 settings about connections, security, directories or metrics") != std::string::npos);
-  CHECK(diagnostics.find("hidden") == std::string::npos);
+  CHECK(diagnostics.contains("use Kafka's default of 1"));
+  CHECK(diagnostics.contains("'zookeeper.connect' was removed in Kafka 4.0"));
+  CHECK(diagnostics.contains("settings: 'my.own'"));
+  CHECK(diagnostics.contains("2 settings about connections, security, directories or metrics"));
+  CHECK(!diagnostics.contains("hidden"));
 }
 
 TEST_CASE("a client's real properties file loads unchanged", "[scenario]") {
@@ -81,12 +83,11 @@ TEST_CASE("a client's real properties file loads unchanged", "[scenario]") {
   INFO(diagnostics);
   REQUIRE(loaded.scenarios.size() == 1);
   CHECK(loaded.scenarios[0].consumers[0].members[0].config.max_poll_records == 5);
-  CHECK(diagnostics.find("byte order mark before 'max.poll.records'") != std::string::npos);
-  CHECK(diagnostics.find("'partition.assignment.strategy' is ignored: unknown assignor 'com.acme.MyAssignor'") !=
-        std::string::npos);
-  CHECK(diagnostics.find("'group.id' has no effect") != std::string::npos);
-  CHECK(diagnostics.find("settings: '...'") != std::string::npos);
-  CHECK(diagnostics.find("hidden") == std::string::npos);
+  CHECK(diagnostics.contains("byte order mark before 'max.poll.records'"));
+  CHECK(diagnostics.contains("'partition.assignment.strategy' is ignored: unknown assignor 'com.acme.MyAssignor'"));
+  CHECK(diagnostics.contains("'group.id' has no effect"));
+  CHECK(diagnostics.contains("settings: '...'"));
+  CHECK(!diagnostics.contains("hidden"));
 }
 
 TEST_CASE("a scenario with thousands of variants loads, and each variant gets its own expectations", "[scenario]") {
@@ -94,7 +95,7 @@ TEST_CASE("a scenario with thousands of variants loads, and each variant gets it
   for (int i = 0; i < 2000; ++i)
     text += "  v" + std::to_string(i) + ": { producers.p.rate: " + std::to_string(i + 1) + "/s }\n";
   text += "expect:\n  - sent() > 0\n";
-  for (int i = 0; i < 2000; ++i) text += "  - v" + std::to_string(i) + ": lost(p) == " + std::to_string(i) + "\n";
+  for (int i = 0; i < 2000; ++i) text += fmt::format("  - v{}: lost(p) == {}\n", i, i);
   const std::vector<Scenario> scenarios = load_scenario("x.yaml", text).scenarios;
   REQUIRE(scenarios.size() == 2000);
   REQUIRE(scenarios.back().expect.size() == 2);

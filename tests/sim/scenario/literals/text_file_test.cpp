@@ -1,6 +1,8 @@
 // The encodings of a scenario and of the files that it names.
 #include "sim/scenario/literals/text_file.hpp"
 
+#include <fmt/format.h>
+
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/catch.hpp"
@@ -51,11 +53,11 @@ TEST_CASE("another encoding is an error with its place, except Latin-1 in proper
     std::string errors;
     for (const Diagnostic& error : loaded.diagnostics) {
       const Place& place = error.place;
-      errors += std::to_string(place.line) + ":" + std::to_string(place.column) + ": " + error.message + "\n";
+      errors += fmt::format("{}:{}: {}\n", place.line, place.column, error.message);
     }
     CAPTURE(row.error, errors);
     CHECK(loaded.scenarios.empty() != row.error.empty());
-    CHECK(has_part(errors, row.error));
+    CHECK(errors.contains(row.error));
   }
 }
 

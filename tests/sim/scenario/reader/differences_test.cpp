@@ -81,7 +81,7 @@ producers:
   java: { topic: t, rate: 1/s, config: { compression.type: gzip } }
   c: { topic: t, rate: 1/s, client: librdkafka, config: { compression.codec: lz4 } }
 )")
-            .find("c: compression.type=lz4") != std::string::npos);
+            .contains("c: compression.type=lz4"));
   CHECK(traits("topics: { t: {} }\nproducers: { p: { topic: t, rate: 1/s } }\n").empty());
 }
 

@@ -50,7 +50,7 @@ TEST_CASE("no message shows the value of a setting that is not modelled", "[scen
     CHECK_FALSE(loaded.diagnostics.empty());
     const std::string messages = render(loaded.diagnostics, false);
     INFO(messages);
-    CHECK(messages.find("hunter2") == std::string::npos);
+    CHECK(!messages.contains("hunter2"));
   }
   const Loaded set =
       load_scenario("x.yaml", top + "      acks: all\n", {{"producers.p.config.ssl.key.password=hunter2"}, {}});
@@ -72,8 +72,8 @@ TEST_CASE("a saved scenario equals the file, except that private values are remo
   const std::vector<SavedFile> files = files_to_save("some/x.yaml", full, sets);
   REQUIRE(files.size() == 3);
   CHECK(files[0].name == "x.yaml");
-  CHECK(files[0].text.find("hunter2") == std::string::npos);
-  CHECK(files[0].text.find("old") == std::string::npos);
+  CHECK(!files[0].text.contains("hunter2"));
+  CHECK(!files[0].text.contains("old"));
   CHECK(files[1].name == "a.csv");
   CHECK(files[1].copy_of == "/data/a.csv");
   CHECK(files[2].name == "b/c.csv");

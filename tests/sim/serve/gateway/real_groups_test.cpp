@@ -7,8 +7,8 @@ namespace kafkasim::sim::wire::real_groups_test {
 namespace {
 
 const Problem& problem_of(const Result& result, std::string_view metric) {
-  const auto found = std::find_if(result.problems.begin(), result.problems.end(),
-                                  [metric](const Problem& problem) { return id_of(problem.figure) == metric; });
+  const auto found = std::ranges::find_if(result.problems,
+                                          [metric](const Problem& problem) { return id_of(problem.figure) == metric; });
   REQUIRE(found != result.problems.end());
   CHECK(result.failed_claims.empty());
   return *found;
@@ -223,7 +223,7 @@ TEST_CASE("remove_members is repeated until a coordinator accepts it", "[serve]"
     reader.client.wait(20s);  // the session would last for 30 s
     const Result result = reader.verdict();
     CHECK(result.expectations.front().holds);
-    for (const RunWarning& warning : result.warnings) CHECK(warning.text().find("remove_members") == std::string::npos);
+    for (const RunWarning& warning : result.warnings) CHECK(!warning.text().contains("remove_members"));
   }
 }
 

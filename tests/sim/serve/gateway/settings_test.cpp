@@ -39,8 +39,7 @@ std::vector<std::string> other_values(const KafkaSetting& setting) {
   std::vector<std::string> values;
   for (const char* text : {"true", "false", "compact", "delete,compact", "LogAppendTime", "zstd", "uncompressed", "*",
                            "0:1,1:2", "0.123456789", "1.0E-4", "-1", "2", "5", "3000000", "9223372036854775807"}) {
-    const bool fits =
-        (setting.type == SettingType::number) == (std::string_view{text}.find('.') != std::string_view::npos);
+    const bool fits = (setting.type == SettingType::number) == (std::string_view{text}.contains('.'));
     if (fits && text != setting.fallback && check_setting(setting, text).empty()) values.emplace_back(text);
     if (setting.valid.empty() && values.size() == 3) break;
   }

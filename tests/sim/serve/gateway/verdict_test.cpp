@@ -1,6 +1,8 @@
 // What the verdict says about the requests of a real application.
 #include "tests/sim/serve/gateway/script.hpp"
 
+#include <algorithm>
+
 namespace kafkasim::sim::wire::verdict_test {
 namespace {
 
@@ -9,8 +11,8 @@ using testing::batch_of;
 const char* const kDropsAResponse = "timeline: [{ at: 0s, drop: Produce response, to: app, count: 1 }]";
 
 bool has_cause(const Result& result, Cause cause) {
-  return std::any_of(result.findings.begin(), result.findings.end(),
-                     [cause](const Finding& finding) { return finding.explanation.cause == cause; });
+  return std::ranges::any_of(result.findings,
+                             [cause](const Finding& finding) { return finding.explanation.cause == cause; });
 }
 
 const OutsideApplicationFigures& application_of(const Result& result) {
@@ -150,8 +152,8 @@ TEST_CASE("the longest part of a real producer's latency is named with its fault
     script.client.wait(1s);
     if (script.client.open.empty()) script.produce(batch_of({"b"}));
     const Result result = script.verdict();
-    const auto slowest = std::find_if(result.findings.begin(), result.findings.end(),
-                                      [](const Finding& finding) { return finding.scope == Finding::Scope::maximum; });
+    const auto slowest = std::ranges::find_if(
+        result.findings, [](const Finding& finding) { return finding.scope == Finding::Scope::maximum; });
     REQUIRE(slowest != result.findings.end());
     CHECK(slowest->explanation.find(FindingStep::Emphasis::lead)->clause.id() == row.part);
     CHECK(slowest->explanation.find(StepKind::fault)->clause.id() == row.impairment);

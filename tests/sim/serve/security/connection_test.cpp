@@ -1,5 +1,7 @@
 // SASL on one connection, and the secrets that must not reach the journal. tests/serve/test_security.py has TLS and
 // real clients.
+#include <fmt/format.h>
+
 #include "sim/serve/security/client_connection.hpp"
 #include "tests/support/catch.hpp"
 
@@ -72,7 +74,7 @@ bool is(const std::optional<Input>& input, Input::Kind kind) { return input && i
 TEST_CASE("the proof of the test's SCRAM client is that of RFC 7677", "[serve]") {
   const std::string nonce = "r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0", salt = "W22ZaJ0SNY7soEsUEjb6gQ==";
   CHECK(scram_proof("pencil", salt,
-                    "n=user,r=rOprNGfwEbeRWgbNEkqO," + nonce + ",s=" + salt + ",i=4096,c=biws," + nonce) ==
+                    fmt::format("n=user,r=rOprNGfwEbeRWgbNEkqO,{},s={},i=4096,c=biws,{}", nonce, salt, nonce)) ==
         "dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=");
 }
 
@@ -101,7 +103,7 @@ TEST_CASE("a failed authentication gets its error after the delay, and ends the 
     CHECK_FALSE(client.send(metadata_request()));
     const std::optional<Input> end = client.wait(100ms);
     REQUIRE(is(end, Input::Kind::reject));
-    CHECK(end->bytes.find("pencil") == std::string::npos);
+    CHECK(!end->bytes.contains("pencil"));
     CHECK(client.answer()["error"].number() == 58);
     CHECK_FALSE(client.wait(1s));
   }
@@ -172,7 +174,7 @@ TEST_CASE("no request carries a secret into the journal", "[serve]") {
     Client client{ClientConnection{{}, kStart}};
     const std::optional<Input> input = client.send(frame);
     REQUIRE(is(input, Input::Kind::frame));
-    CHECK(input->bytes.find("pencil") == std::string::npos);
+    CHECK(!input->bytes.contains("pencil"));
     if (frame == credential) CHECK(client.connection.with_secrets({"u", 0, 4096, 7}).salted_password == "pencil");
   }
 }

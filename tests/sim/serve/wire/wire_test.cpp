@@ -1,4 +1,6 @@
 // The bytes of messages, record batches and journals.
+#include <algorithm>
+
 #include <fcntl.h>
 #include <zlib.h>
 
@@ -121,7 +123,7 @@ TEST_CASE("a journal that is cut off loses only its last entry", "[serve]") {
   for (std::size_t size = ends.back(); size >= ends.front(); --size) {
     resize_file(path, size);
     const Journal read{path};
-    const auto complete = std::upper_bound(ends.begin(), ends.end(), size) - ends.begin() - 1;
+    const auto complete = std::ranges::upper_bound(ends, size) - ends.begin() - 1;
     std::int64_t position = 0;
     for (int i = 1; i <= complete; ++i) CHECK(read.bytes(read.read(position)->position, i) == std::string(i, 'x'));
     const std::optional<Input> last = read.read(position);
