@@ -136,7 +136,7 @@ TEST_CASE("state has a fixed order and is made of integers", "[tidy][soak]") {
 TEST_CASE("the analysis and the presentation do not read message ids", "[tidy]") {
   const Excuse excuses[] = {
       {"sim/present/files/message_json.cpp", "", "it writes the ids"},
-      {"sim/record/result/warnings/warnings.cpp", "std::string{problem.id()} +", "a sweep writes it as a key"},
+      {"sim/record/result/warnings/warnings.cpp", "place.column, problem.id(),", "a sweep writes it as a key"},
       {"sim/present/files/test_verdict.cpp", R"(bug["id"])", "it is the id of a bug"},
       {"sim/analysis/claims/checker.cpp", "clause.id()", "it checks each clause against its own template"},
       {"sim/analysis/causes/waits/cause_shares.cpp", "by_sentence[", "it groups equal templates, and names none"},
