@@ -313,6 +313,10 @@ RULE(disabled_migration_rejects_classic, groups, (4, 4, 0), "KAFKA-20640",
 RULE(transactional_offsets_are_fenced, transactions, (2, 5, 0), "KIP-447",
      "Any producer can add a group's offsets to its transaction. OffsetFetch ignores open transactions.",
      "The coordinator rejects the offsets of an old generation. OffsetFetch waits for open transactions.")
+// R4.2
+RULE(unknown_producer_starts_at_zero, transactions, (4, 1, 0), "KAFKA-18202",
+     "A leader accepts any first sequence from a transactional producer that it does not know.",
+     "With transaction.version 2, that first sequence must be 0.")
 // R4.10, R4.16
 RULE(fence_raises_epoch_once, transactions, (4, 0, 1), "KAFKA-19367",
      "With transaction.version 2, the coordinator raises the producer epoch twice when it aborts a transaction itself.",

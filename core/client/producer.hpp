@@ -231,6 +231,8 @@ class Producer {
   // producer/transactional_requests.cpp: what a transaction asks of the loop
   bool transaction_allows_sending(Turn& turn);
   bool send_to_coordinator(Turn& turn);
+  bool is_coordinator_unreachable(Instant now) const;
+  Instant coordinator_deadline() const { return later(to_coordinator_->not_before, config_.client.request_timeout); }
   void on_coordinator_lost(Turn& turn);
   void on_coordinator_response(const Response& response, Turn& turn);
   void drop_batches(bool including_sent, ErrorCode error, Turn& turn);

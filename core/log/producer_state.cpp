@@ -42,7 +42,8 @@ ProducerCheck ProducerState::check(const Batch& batch, const AppendTerms& terms)
     return {ErrorCode::INVALID_TXN_STATE, {}};
   if (has_sequence(batch)) {
     if (const auto asked = verifying_.find(batch.producer_id); asked != verifying_.end()) {
-      const bool late_start = entry == nullptr && batch.base_sequence != 0 && asked->second.bumps_epoch;
+      const bool late_start =
+          terms.wants_sequence_zero && entry == nullptr && batch.base_sequence != 0 && asked->second.bumps_epoch;
       if (late_start || batch.base_sequence > asked->second.lowest_sequence)
         return {ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER, {}, late_start ? 0 : asked->second.lowest_sequence};
     }

@@ -58,8 +58,10 @@ struct AppendTerms {
   std::int32_t transaction_version = 0;
   /// The producer has written to the log before the run, so its sequence is checked even without an entry.
   bool knows_producer = false;
+  /// Rules::unknown_producer_starts_at_zero.
+  bool wants_sequence_zero = true;
   friend bool operator==(const AppendTerms&, const AppendTerms&) = default;
-  FIELDS(guard, wants_guard, transaction_version, knows_producer)
+  FIELDS(guard, wants_guard, transaction_version, knows_producer, wants_sequence_zero)
 };
 
 /// A transaction that a marker has ended here.

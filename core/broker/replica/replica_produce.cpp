@@ -33,7 +33,8 @@ void ReplicaManager::on_produce(RequestToken from, ProduceRequest&& request, Tur
   ParkedProduce produce;
   produce.token = from;
   produce.deadline = later(turn.now, request.timeout);
-  AppendTerms terms{0, config_.transaction_partition_verification_enable, 0};
+  AppendTerms terms{.wants_guard = config_.transaction_partition_verification_enable,
+                    .wants_sequence_zero = rules_.unknown_producer_starts_at_zero};
   for (const ProduceRequest::Partition& part : request.partitions) expect_append(part.partition, part.batch);
   for (std::size_t i = 0; i < request.partitions.size(); ++i) {
     const Verified said = i < verified.size() ? verified[i] : Verified{};

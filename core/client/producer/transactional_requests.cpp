@@ -64,8 +64,18 @@ bool Producer::transaction_allows_sending(Turn& turn) {
     to_coordinator_ = transactions_.next(incomplete, turn.now);
     if (!to_coordinator_) return sequences_.has_producer_id();
   }
-  if (to_coordinator_) send_to_coordinator(turn);
-  return false;
+  if (!to_coordinator_ || send_to_coordinator(turn) || !is_coordinator_unreachable(turn.now)) return false;
+  on_coordinator_lost(turn);
+  return transaction_allows_sending(turn);
+}
+
+/// The sender waits for a connection for at most request.timeout.ms, and not for a reconnect backoff
+/// (NetworkClientUtils.awaitReady). The attempt to connect goes on.
+bool Producer::is_coordinator_unreachable(Instant now) const {
+  const NodeId node = to_coordinator_->node;
+  if (!node.known() || to_coordinator_->not_before > now || network_.can_send(node)) return false;
+  const Instant next_attempt = network_.may_connect_at(node, now);
+  return (next_attempt > now && next_attempt != kNever) || now >= coordinator_deadline();
 }
 
 bool Producer::send_to_coordinator(Turn& turn) {

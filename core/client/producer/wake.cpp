@@ -50,7 +50,7 @@ Instant Producer::ready_at(const Accumulator::Ready& ready, Instant now) const {
   return next;
 }
 
-/// When the transactional request that waits may be sent, or its connection begun.
+/// When the transactional request that waits may be sent, or its connection begun or given up.
 Instant Producer::coordinator_wake(Instant now) const {
   if (to_coordinator_->not_before > now) return to_coordinator_->not_before;
   Instant next = kNever;
@@ -60,6 +60,7 @@ Instant Producer::coordinator_wake(Instant now) const {
   };
   if (to_coordinator_->node.known()) {
     consider(to_coordinator_->node);
+    if (coordinator_deadline() > now) next = std::min(next, coordinator_deadline());
   } else {
     for (const NodeId node : metadata_.nodes()) consider(node);
   }

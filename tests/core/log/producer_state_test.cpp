@@ -59,6 +59,26 @@ TEST_CASE("producer checks of a leader (R4.2, R4.3)", "[log]") {
   }
 }
 
+TEST_CASE("an unknown transactional producer starts at 0 only with KAFKA-18202 (R4.2)", "[log]") {
+  struct Case {
+    bool bumps_epoch, wants_sequence_zero;
+    ErrorCode error;
+  };
+  const Case cases[] = {
+      {true, true, ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER},
+      {true, false, ErrorCode::NONE},
+      {false, true, ErrorCode::NONE},
+  };
+  for (const Case& one : cases) {
+    ProducerState state;
+    Batch batch = idempotent(7, 0, 42);
+    batch.transactional = true;
+    const AppendTerms terms{.guard = state.begin_verification(batch, one.bumps_epoch, Instant{}),
+                            .wants_sequence_zero = one.wants_sequence_zero};
+    CHECK(state.check(batch, terms).error == one.error);
+  }
+}
+
 TEST_CASE("sequences wrap to 0 (R1.3)", "[log]") {
   ProducerState state;
   Batch last = idempotent(7, 0, 2147483646, 2);  // 2^31-2 and 2^31-1
