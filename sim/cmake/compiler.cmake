@@ -26,22 +26,13 @@ if(CMAKE_BUILD_TYPE STREQUAL Release AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O[123
   if(EMSCRIPTEN)  # unoptimized code would multiply the size of the playground
     set(KAFKASIM_COLD_OPTIONS -O1)
   elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-    # Both levels share one precompiled header. clang would refuse it only because of the macro __OPTIMIZE__.
-    # Lifetime markers let variables share stack space, and they add to the cleanup code that the optimizer reads.
-    set(KAFKASIM_HOT_OPTIONS "SHELL:-Xclang -fno-validate-pch")
-    if(NOT KAFKASIM_SANITIZE)
-      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-Xclang -disable-lifetime-markers")
-    endif()
     set(KAFKASIM_COLD_OPTIONS -O0)
   else()
     set(KAFKASIM_COLD_OPTIONS -Og)  # g++ compiles no faster at -O0
   endif()
   # -O2 compiles much longer than -O1, and runs only a little faster.
   if(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND NOT (KAFKASIM_TUNED OR KAFKASIM_INSTRUMENTED OR EMSCRIPTEN))
-    list(APPEND KAFKASIM_HOT_OPTIONS -O1)
-    if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)  # a higher limit compiles longer and gains little
-      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-mllvm -inline-threshold=200 -mllvm -inlinehint-threshold=300")
-    endif()
+    set(KAFKASIM_HOT_OPTIONS -O1)
   endif()
 endif()
 
@@ -73,8 +64,6 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   add_compile_options(-Wno-subobject-linkage)  # it takes the source files that a unit includes for headers
   # g++ spends a tenth of its time on garbage collection by default. With this value it starts at 1.4 GB.
   add_compile_options(--param=ggc-min-heapsize=700000)
-elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # ccache needs this for precompiled headers
 endif()
 
 if(APPLE AND DEFINED ENV{CONDA_PREFIX})
@@ -113,6 +102,9 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   # compares preprocessed text, which has no macro definitions. It then returns an outdated precompiled header after a
   # macro has changed.
   list(APPEND environment CCACHE_NAMESPACE=kafkasim CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1)
+  if(CMAKE_CXX_COMPILER_ID MATCHES Clang)  # a cached precompiled header must not hold the dates of its files
+    add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+  endif()
   if(EMSCRIPTEN)  # ccache does not know em++, but it knows the compiler that em++ calls
     list(APPEND environment EM_COMPILER_WRAPPER=${CCACHE})
   else()

@@ -1,5 +1,5 @@
 # The units of the program. Ninja starts them in this order, so the longest ones come first.
-kafkasim_precompiled_header(world <algorithm> <filesystem> <functional> <sstream> <fmt/format.h>
+kafkasim_precompiled_header(world <algorithm> <expected> <filesystem> <functional> <ranges> <sstream> <fmt/ranges.h>
   [["sim/run/simulation/simulation.hpp"]] [["sim/run/world/view.hpp"]] [["sim/run/world/world.hpp"]])
 
 set(core base protocol network log replication raft controller zookeeper coordinator consumer_group group transaction
@@ -13,16 +13,16 @@ if(KAFKASIM_COVERAGE)  # the counts must match the source lines, and an optimize
   set(core_header "")
 endif()
 
-kafkasim_unit(hot_core HOT ${core_header} MODULES ${core})
-kafkasim_unit(hot_run HOT PCH world MODULES ${run})
-kafkasim_unit(hot_record HOT PCH world MODULES util text literals yaml ${record} causes wire whatif search)
-kafkasim_unit(run PCH world MODULES ${run} ${record} wire gateway security server)
 kafkasim_unit(commands PCH world
   MODULES claims causes problems story terminal files page page_data plot runner whatif why judge exercise review search
     state explore shrink sweep sweepplot apptest engine report_server cli web)
-kafkasim_unit(core ${core_header} MODULES ${core})
+kafkasim_unit(hot_run HOT PCH world MODULES ${run})
+kafkasim_unit(run PCH world MODULES ${run} ${record} wire gateway security server)
+kafkasim_unit(hot_core HOT ${core_header} MODULES ${core})
+kafkasim_unit(hot_record HOT PCH world MODULES util text literals yaml ${record} causes wire whatif search)
 kafkasim_unit(scenario PCH world
   MODULES util text model literals schema yaml sections verbs reader rewrites expression import stored)
+kafkasim_unit(core ${core_header} MODULES ${core})
 
 if(KAFKASIM_COVERAGE)
   foreach(unit unit_hot_core unit_core)

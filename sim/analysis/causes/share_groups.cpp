@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/record/recorder/activity.hpp"
@@ -138,7 +139,7 @@ class ShareAnalysis {
       find_incidents(tp, partition, passed, found);
     }
     // Analyzer::add() merges a finding only into recent ones.
-    std::ranges::stable_sort(found, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
+    stable_order(found, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
     for (Finding& finding : found) analyzer_.add(std::move(finding));
   }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
@@ -116,7 +117,7 @@ std::vector<Change> changes_between(Release older, Release newer) {
   for (const KafkaSetting& setting : kafka_settings()) add_default_changes(changes, setting, older, newer);
   add_new_settings(changes, newer);
   std::erase_if(changes, [&](const Change& change) { return change.release <= older || change.release > newer; });
-  std::ranges::stable_sort(changes, [](const Change& a, const Change& b) {
+  stable_order(changes, [](const Change& a, const Change& b) {
     return a.kind != b.kind ? a.kind < b.kind : a.release < b.release;
   });
   return changes;

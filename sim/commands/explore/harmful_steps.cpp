@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/explore/crash_points.hpp"
 #include "sim/commands/explore/harms.hpp"
 #include "sim/run/simulation/simulation.hpp"
@@ -27,7 +28,7 @@ std::vector<CrashPoint> points_of_member(const CrashPoints& path) {
     for (std::size_t i = 0; i < count; ++i)
       chosen.push_back(points[i == 0 ? 0 : i * (points.size() - 1) / (count - 1)]);
   }
-  std::ranges::sort(chosen, [](const CrashPoint& a, const CrashPoint& b) { return a.event < b.event; });
+  stable_order(chosen, [](const CrashPoint& a, const CrashPoint& b) { return a.event < b.event; });
   return chosen;
 }
 

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/review/fix_candidates.hpp"
 #include "sim/commands/review/record_harms.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
@@ -331,7 +332,7 @@ class FixSearch {
       return std::tuple{option.left.count, -option.gain * (change.prerequisite.empty() ? 2 : 1),
                         change.priority == ChangePriority::last, option.left.amount, change.priority};
     };
-    std::ranges::stable_sort(options, [&](const Option& a, const Option& b) { return rank(a) < rank(b); });
+    stable_order(options, [&](const Option& a, const Option& b) { return rank(a) < rank(b); });
   }
 
   // Some changes help only together, such as two timeouts that delay the same records. This takes all candidates that

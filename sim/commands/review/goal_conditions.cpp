@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/whatif/metric_problems.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 
@@ -82,7 +83,7 @@ Node for_each_step(Node condition) {
   for (Node& item : condition.items) item = for_each_step(std::move(item));
   if (!condition.is_text()) return condition;
   std::vector<Expression> metrics = metrics_of_condition(condition);
-  std::ranges::sort(metrics, [](const auto& a, const auto& b) { return a.column > b.column; });
+  stable_order(metrics, [](const auto& a, const auto& b) { return a.column > b.column; });
   for (const Expression& metric : metrics)
     if (measures(metric, Figure::recovery))
       condition.text.replace(metric.column, metric.text.size(), id_of(Figure::step_recovery));

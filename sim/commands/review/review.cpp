@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/review/fault_plan.hpp"
 #include "sim/commands/review/row_runner.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -79,7 +80,7 @@ void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string&
       if (fault == 0 || only.empty() || design.faults[fault].name == only)
         for (std::uint64_t run = 0; run <= last - first; ++run) wanted.push_back({&review, i, {fault, first + run}});
   }
-  std::ranges::stable_sort(wanted, [](const WantedRun& a, const WantedRun& b) { return a.id.fault < b.id.fault; });
+  stable_order(wanted, [](const WantedRun& a, const WantedRun& b) { return a.id.fault < b.id.fault; });
   const auto fill = [&] {
     for (DesignReview& reviewed : review.designs) reviewed.fill_rows(seeds_of(reviewed.design));
   };
@@ -162,7 +163,7 @@ GoalRow DesignReview::goal_row(std::size_t goal) const {
     // The cell has the value of the first failed run that it gets.
     std::vector<const ReviewedRun*> sorted;
     for (const ReviewedRun& run : rows[fault].runs) sorted.push_back(&run);
-    std::ranges::stable_sort(sorted, [&](const ReviewedRun* a, const ReviewedRun* b) {
+    stable_order(sorted, [&](const ReviewedRun* a, const ReviewedRun* b) {
       return judged_amount(design.goals[goal], *a) > judged_amount(design.goals[goal], *b);
     });
     for (const ReviewedRun* run : sorted) cell.add(run->outcome, goal);

@@ -109,7 +109,7 @@ class Describer {
   }
 
   void sort_by_name(std::vector<TopicPartition>& partitions) const {
-    std::ranges::sort(partitions, [this](TopicPartition a, TopicPartition b) {
+    stable_order(partitions, [this](TopicPartition a, TopicPartition b) {
       return std::pair{view_.names().topic(a.topic), a.partition} <
              std::pair{view_.names().topic(b.topic), b.partition};
     });

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 
 namespace kafkasim::sim {
@@ -45,7 +46,7 @@ Scale setting_scale(const SweepDefinition& sweep, std::size_t axis) {
   std::vector<Tick> ticks;
   for (const SweepValue& value : setting.values)
     if (value.number) ticks.push_back({*value.number, value.text});
-  std::ranges::stable_sort(ticks, [](const Tick& a, const Tick& b) { return a.at < b.at; });
+  stable_order(ticks, [](const Tick& a, const Tick& b) { return a.at < b.at; });
   const double low = ticks.front().at, high = ticks.back().at;
   const std::string name = axis_headings(sweep)[axis];
   if (low > 0 && high >= 16 * low && ticks[ticks.size() / 2].at < 0.3 * high) {

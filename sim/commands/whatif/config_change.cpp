@@ -8,6 +8,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/whatif/design_values.hpp"
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/commands/whatif/fix_table.hpp"
@@ -471,8 +472,7 @@ std::vector<ConfigChange> further_values(const ConfigChange& change, const Findi
   };
   std::vector<ConfigChange> further = applicable_changes(all_fix_rows(), finding, symptom, scenario);
   std::erase_if(further, [&](const ConfigChange& other) { return distance(other) <= 0; });
-  std::ranges::stable_sort(further,
-                           [&](const ConfigChange& a, const ConfigChange& b) { return distance(a) < distance(b); });
+  stable_order(further, [&](const ConfigChange& a, const ConfigChange& b) { return distance(a) < distance(b); });
   for (ConfigChange& other : further) {
     if (!other.prerequisite.empty()) continue;
     other.prerequisite = change.prerequisite;

@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "sim/run/history/pauses/listener_pauses.hpp"
 #include "sim/run/history/takeovers.hpp"
 #include "sim/run/host/member_work.hpp"
@@ -18,7 +19,7 @@ using Pauses = std::vector<Rebalance::Pause>;
 
 // Merges the pauses of a partition that touch or overlap. Several rebalances may have waited for the same consumer.
 Pauses merge_overlapping(Pauses pauses) {
-  std::ranges::sort(pauses, [](const Rebalance::Pause& a, const Rebalance::Pause& b) {
+  stable_order(pauses, [](const Rebalance::Pause& a, const Rebalance::Pause& b) {
     return std::tie(a.partition, a.begin) < std::tie(b.partition, b.begin);
   });
   Pauses result;

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/stable_order.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
@@ -151,7 +152,7 @@ void check_changed_settings(Context& context, const Scenario& scenario) {
     if (context.changed_settings.contains({entry.place.line, entry.place.column})) entries.push_back(&entry);
   // The entries are sorted by time only if all have a fixed time. Otherwise the order of the file is used.
   if (std::ranges::all_of(entries, [](const Entry* entry) { return entry->when.kind == When::Kind::at; }))
-    std::ranges::stable_sort(entries, [](const Entry* a, const Entry* b) { return a->when.at.low < b->when.at.low; });
+    stable_order(entries, [](const Entry* a, const Entry* b) { return a->when.at.low < b->when.at.low; });
   SettingChanges changes{context, scenario};
   for (const Entry* entry : entries) {
     std::set<std::string> seen;

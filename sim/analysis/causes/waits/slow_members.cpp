@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/stable_order.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -86,7 +87,7 @@ class SlowMembers {
       if (!loads_[host].empty()) read_speeds(static_cast<HostIndex>(host));
     for (const Finding& finding : analyzer_.findings)
       if (finding.type() == FindingType::write_outage) outages_.push_back({finding.from, later(finding.to, 1s)});
-    std::ranges::sort(outages_, [](const Span& a, const Span& b) { return a.begin < b.begin; });
+    stable_order(outages_, [](const Span& a, const Span& b) { return a.begin < b.begin; });
     for (std::size_t i = 1; i < outages_.size(); ++i) outages_[i].end = std::max(outages_[i].end, outages_[i - 1].end);
   }
 

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <tuple>
 
+#include "core/base/stable_order.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/applications/clients.hpp"
 #include "sim/scenario/schema/releases.hpp"
@@ -53,7 +54,7 @@ std::vector<Application> group_files(InputFiles files) {
     const FilePosition position = file_position(*file);
     return std::tuple{position.stem, position.folder, position.rank};
   };
-  std::ranges::stable_sort(files, [&](auto* a, auto* b) { return order(a) < order(b); });
+  stable_order(files, [&](auto* a, auto* b) { return order(a) < order(b); });
   std::vector<Application> applications;
   FilePosition last;
   for (const InputFile* file : files) {

@@ -4,6 +4,7 @@
 #include <ranges>
 #include <tuple>
 
+#include "core/base/stable_order.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/import/applications/clients.hpp"
 
@@ -176,7 +177,7 @@ AppProperties merge_quarkus(const Application& application, const std::vector<st
   std::vector<const AppDocument*> documents;
   for (const AppDocument& document : application.documents)
     if (std::ranges::contains(profiles, document.profile)) documents.push_back(&document);
-  std::ranges::stable_sort(documents, [&](auto* a, auto* b) { return rank(a) < rank(b); });
+  stable_order(documents, [&](auto* a, auto* b) { return rank(a) < rank(b); });
   for (const AppDocument* document : documents)
     for (const std::string& profile : profiles) {
       Variables layer;
