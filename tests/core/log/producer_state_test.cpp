@@ -73,8 +73,8 @@ TEST_CASE("an unknown transactional producer starts at 0 only with KAFKA-18202 (
     ProducerState state;
     Batch batch = idempotent(7, 0, 42);
     batch.transactional = true;
-    const AppendTerms terms{.guard = state.begin_verification(batch, one.bumps_epoch, Instant{}),
-                            .wants_sequence_zero = one.wants_sequence_zero};
+    const core::AppendTerms terms{.guard = state.begin_verification(batch, one.bumps_epoch, Instant{}),
+                                  .wants_sequence_zero = one.wants_sequence_zero};
     CHECK(state.check(batch, terms).error == one.error);
   }
 }
