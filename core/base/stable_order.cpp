@@ -8,7 +8,7 @@ namespace kafkasim {
 std::vector<std::size_t> sorting_swaps(std::size_t size, const void* context,
                                        bool (*less)(const void* context, std::size_t a, std::size_t b)) {
   std::vector<std::size_t> order(size);
-  std::ranges::iota(order, std::size_t{0});
+  std::iota(order.begin(), order.end(), std::size_t{0});
   std::vector<std::size_t> position = order, occupant = order;  // by original index; by current position
   std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) { return less(context, a, b); });
   for (std::size_t i = 0; i < size; ++i) {
@@ -22,7 +22,7 @@ std::vector<std::size_t> sorting_swaps(std::size_t size, const void* context,
 
 std::vector<std::size_t> alphabetical_order(const std::vector<std::string_view>& names) {
   std::vector<std::size_t> order(names.size());
-  std::ranges::iota(order, std::size_t{0});
+  std::iota(order.begin(), order.end(), std::size_t{0});
   stable_order(order, [&names](std::size_t a, std::size_t b) { return names[a] < names[b]; });
   return order;
 }

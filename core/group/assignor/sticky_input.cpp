@@ -12,7 +12,7 @@ namespace kafkasim::core {
 
 StickyInput::StickyInput(const std::vector<AssignorMember>& members, const std::vector<AssignorTopic>& all_topics)
     : member_index(members.size()), topics{subscribed_topics(members, all_topics)} {
-  std::ranges::iota(member_index, std::size_t{0});
+  std::iota(member_index.begin(), member_index.end(), std::size_t{0});
   std::ranges::sort(member_index,
                     [&](std::size_t a, std::size_t b) { return members[a].member_id < members[b].member_id; });
 

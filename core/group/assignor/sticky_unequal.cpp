@@ -78,7 +78,7 @@ class GeneralAssignmentBuilder {
     for (const std::size_t count : input_.subscribers) all_subscribe = all_subscribe && count == assigned_.size();
     if (librdkafka_ && all_subscribe) return librdkafka_partition_order(input_);
     std::vector<std::size_t> topics(input_.topics.size());
-    std::ranges::iota(topics, std::size_t{0});
+    std::iota(topics.begin(), topics.end(), std::size_t{0});
     stable_order(topics,
                  [this](std::size_t a, std::size_t b) { return input_.subscribers[a] < input_.subscribers[b]; });
     std::vector<std::size_t> order;

@@ -58,7 +58,7 @@ TargetAssignments assign_homogeneous(const ServerAssignorInput& input, const Con
 
 TargetAssignments assign_by_range(const ServerAssignorInput& input) {
   std::vector<std::size_t> order(input.members.size());
-  std::ranges::iota(order, std::size_t{0});
+  std::iota(order.begin(), order.end(), std::size_t{0});
   const auto rank = [&input](std::size_t i) {
     return std::tuple{input.members[i].instance_id.empty(), input.members[i].instance_id, i};
   };

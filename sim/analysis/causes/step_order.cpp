@@ -150,7 +150,7 @@ void complete_steps(const Facts& facts, Finding& finding) {
   if (has_record_history(finding.kind) || finding.kind == SymptomKind::errors) step_order::link_faults(facts, finding);
   const std::vector<step_order::Place> places = step_order::places_of(facts, finding);
   std::vector<std::size_t> order(steps.size());
-  std::ranges::iota(order, 0);
+  std::iota(order.begin(), order.end(), 0);
   stable_order(order, [&](std::size_t a, std::size_t b) { return places[a] < places[b]; });
   std::vector<FindingStep> cited = std::exchange(steps, {});
   for (const std::size_t i : order) {

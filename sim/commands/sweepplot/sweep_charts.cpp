@@ -287,7 +287,7 @@ TextLabel label_beside(const Slide& chart, const ConfidenceInterval& range, doub
 std::vector<CellLine> lines_along(const SweepDefinition& sweep, std::size_t axis) {
   const std::vector<SweepValue>& values = sweep.axes[axis].values;
   std::vector<std::size_t> order(values.size());
-  std::ranges::iota(order, std::size_t{0});
+  std::iota(order.begin(), order.end(), std::size_t{0});
   stable_order(order, [&](std::size_t a, std::size_t b) { return values[a].number < values[b].number; });
   std::vector<CellLine> lines;
   for (std::size_t cell = 0; cell < sweep.cells(); ++cell) {

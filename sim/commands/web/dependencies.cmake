@@ -9,6 +9,7 @@ foreach(target Boost::headers fmt::fmt nlohmann_json::nlohmann_json PkgConfig::X
   target_include_directories(${target} INTERFACE ${headers})
 endforeach()
 add_library(kafkasim_allocator INTERFACE)
+target_compile_definitions(Boost::headers INTERFACE BOOST_NO_CXX98_FUNCTION_BASE)  # libc++ has no unary_function
 target_compile_definitions(fmt::fmt INTERFACE FMT_HEADER_ONLY)
 target_compile_definitions(spdlog::spdlog INTERFACE SPDLOG_FMT_EXTERNAL SPDLOG_NO_TLS)
 

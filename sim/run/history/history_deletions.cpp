@@ -20,7 +20,7 @@ void forget_offsets(PartitionHistory& partition) {
   partition.diverged.clear();
   partition.diverged_epochs.clear();
   partition.appended = {};
-  partition.newest_leader = {};
+  partition.newest_leader = {LeaderEpoch{}, HostIndex{}};
   partition.reused = {};
   partition.was_deleted = true;
   partition.undecided.clear();

@@ -47,8 +47,8 @@ inline constexpr std::array<PlotName, 25> kPlotNames{{
 
 /// Returns null for an unknown name.
 inline const PlotName* find_plot(std::string_view name) {
-  const auto* plot = std::ranges::find_if(kPlotNames, [&](PlotName row) { return row.name == name; });
-  return plot == kPlotNames.end() ? nullptr : plot;
+  const auto plot = std::ranges::find(kPlotNames, name, &PlotName::name);
+  return plot == kPlotNames.end() ? nullptr : &*plot;
 }
 
 /// Returns the names of the plots that fill a picture, or of the others, separated by commas.

@@ -183,7 +183,8 @@ class Session final : public Outlet, public ProcessHost {
       throw OutputError{std::string{error.what()} + "; choose another first port with --port, or any with --port 0"};
     }
     control_path_ = claim_control_path(journal_->ports.front());
-    if (settings_.advertised_port) std::ranges::iota(journal_->ports, *settings_.advertised_port);
+    if (settings_.advertised_port)
+      std::iota(journal_->ports.begin(), journal_->ports.end(), *settings_.advertised_port);
     sockets_.listen_on_path(control_path_);
     for (std::size_t i = 0; i < applications().size(); ++i)
       security_variables_.push_back(listeners_.publish(i, addresses(i)));

@@ -6,7 +6,8 @@ project(kafkasim_libcxx LANGUAGES CXX)
 
 add_compile_options(-stdlib=libc++)
 add_link_options(-stdlib=libc++)
-add_compile_definitions(BOOST_ASIO_HAS_STD_INVOKE_RESULT)  # Boost 1.74 uses std::result_of, which libc++ has removed
+# Boost 1.74 uses std::result_of and std::unary_function, which libc++ has removed.
+add_compile_definitions(BOOST_ASIO_HAS_STD_INVOKE_RESULT BOOST_NO_CXX98_FUNCTION_BASE)
 add_compile_definitions(FMT_HEADER_ONLY)
 add_subdirectory(../../.. kafkasim)
 
