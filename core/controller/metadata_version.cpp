@@ -32,8 +32,7 @@ void Controller::on_update_features(RequestToken from, const UpdateFeaturesReque
       return reject(Decision::upgrade_rejected, id, version);
   if (const Release version = version_or_initial(request.oldest_version, config_); version < wanted)
     return reject(Decision::upgrade_rejected, request.oldest_controller, version);
-  if (std::any_of(std::begin(kNewMetadataFormats), std::end(kNewMetadataFormats),
-                  [&](Release format) { return wanted < format && format <= current; }))
+  if (std::ranges::any_of(kNewMetadataFormats, [&](Release format) { return wanted < format && format <= current; }))
     return reject(Decision::downgrade_rejected, id_, current);
   Write write;
   write.push_back({FeatureLevelRecord{wanted}});

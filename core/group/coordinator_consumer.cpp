@@ -154,7 +154,7 @@ std::vector<GroupId> GroupCoordinator::consumer_groups_of(std::int32_t partition
 }
 
 bool GroupCoordinator::on_consumer_deadline(const Route& to, const DeadlineKey& key, Turn& turn) {
-  const auto timer = std::find(std::begin(kDeadlineKinds), std::end(kDeadlineKinds), key.kind) - kDeadlineKinds;
+  const auto timer = std::ranges::find(kDeadlineKinds, key.kind) - kDeadlineKinds;
   ConsumerOperation operation = begin(key.group, turn);
   operation.change.trigger = key;
   consumer_->groups.at(key.group).on_timer(static_cast<ConsumerTimer>(timer), key.member,

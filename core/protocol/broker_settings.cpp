@@ -71,7 +71,7 @@ TopicConfig with_cluster_defaults(const TopicConfig& topic, const DynamicSetting
 }
 
 bool may_resize(const BrokerConfig& current, const BrokerConfig& next) {
-  return std::all_of(std::begin(kPools), std::end(kPools), [&](std::int32_t BrokerConfig::*pool) {
+  return std::ranges::all_of(kPools, [&](std::int32_t BrokerConfig::* pool) {
     const std::int64_t from = current.*pool;
     const std::int64_t to = next.*pool;
     return to == from || (to >= 1 && to >= from / 2 && to <= 2 * from);

@@ -189,7 +189,7 @@ Duration default_retry_time(const std::vector<std::string>& libraries) {
 }
 
 bool may_renew_timestamps(const std::vector<std::string>& libraries) {
-  return libraries.empty() || std::any_of(std::begin(kLibraryRows), std::end(kLibraryRows), [&](const LibraryRow& row) {
+  return libraries.empty() || std::ranges::any_of(kLibraryRows, [&](const LibraryRow& row) {
            return row.timestamps == Timestamps::renewed && is_among(row, libraries);
          });
 }

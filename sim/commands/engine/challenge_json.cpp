@@ -28,8 +28,8 @@ constexpr ChallengeMeasure kChallengeMeasures[] = {
 };
 
 const ChallengeMeasure& measure_of(const ChallengeSpec& challenge) {
-  const auto* found = std::find_if(std::begin(kChallengeMeasures), std::end(kChallengeMeasures),
-                                   [&](const ChallengeMeasure& measure) { return measure.name == challenge.measure; });
+  const auto* found = std::ranges::find_if(
+      kChallengeMeasures, [&](const ChallengeMeasure& measure) { return measure.name == challenge.measure; });
   INVARIANT(found != std::end(kChallengeMeasures), "the reader accepts only these measures");
   return *found;
 }

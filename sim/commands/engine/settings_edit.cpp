@@ -92,7 +92,7 @@ std::string without_invalid_statements(const std::string& text, const std::vecto
   for (std::size_t i = 0; i < root.fields.size(); ++i) {
     const auto& [key, place, value] = root.fields[i];
     const Place end = i + 1 < root.fields.size() ? root.fields[i + 1].place : Place{"", INT_MAX, 0};
-    if (std::count(std::begin(kStatements), std::end(kStatements), key) == 0 || !has_error(place, end)) continue;
+    if (std::ranges::count(kStatements, key) == 0 || !has_error(place, end)) continue;
     std::vector<Node>& items = kept.find(key)->items;
     items.clear();
     for (std::size_t item = 0; item < value.items.size(); ++item)

@@ -31,8 +31,7 @@ bool injects_fault(const Node& entry) {
 }
 
 bool is_passive(const Node& entry) {
-  return std::any_of(std::begin(kPassiveVerbs), std::end(kPassiveVerbs),
-                     [&](std::string_view verb) { return entry.find_field(verb) != nullptr; });
+  return std::ranges::any_of(kPassiveVerbs, [&](std::string_view verb) { return entry.find_field(verb) != nullptr; });
 }
 
 // Removes the first fault, all entries after it, and all expectations. Returns whether there was a fault.
@@ -91,9 +90,7 @@ CrashScenario::CrashScenario(const ExploredFile& file) : path_{file.path}, each_
     for (const Field& setting : chosen.fields) set_path(ignored, root_, setting.key, setting.value, setting.place);
   }
   for (const std::string& set : sets) apply_set(ignored, root_, set, folder_of(file.path));
-  std::erase_if(root_.fields, [](const Field& field) {
-    return std::find(std::begin(kRemovedKeys), std::end(kRemovedKeys), field.key) != std::end(kRemovedKeys);
-  });
+  std::erase_if(root_.fields, [](const Field& field) { return std::ranges::contains(kRemovedKeys, field.key); });
   set_field(root_, "seed", scalar_node(std::to_string(file.seed)));
   redact_values(root_);
   faults_removed_ = remove_faults(root_);

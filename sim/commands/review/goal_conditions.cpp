@@ -45,7 +45,7 @@ bool counts_records(const Expression& metric) {
   if (const FigureRow* figure = figure_of_call(metric)) return figure->section <= TableSection::order;
   const MetricProblems* problems = problems_of_metric(metric.text);
   return problems != nullptr && !problems->too_high.empty() &&
-         std::count(std::begin(kFates), std::end(kFates), problems->too_high.front()) > 0;
+         std::ranges::count(kFates, problems->too_high.front()) > 0;
 }
 
 bool measures(const Expression& metric, Figure figure) {

@@ -34,7 +34,7 @@ std::size_t importance_of(const SweepQuantity& quantity) {
   if (quantity.metric.figure == Figure::none) return 0;
   const FigureRow& row = row_of(quantity.metric.figure);
   if (row.harm < Harm::wait) return 1 + static_cast<std::size_t>(row.harm);
-  return 4 + static_cast<std::size_t>(std::find(std::begin(kWaits), std::end(kWaits), row.figure) - std::begin(kWaits));
+  return 4 + static_cast<std::size_t>(std::ranges::find(kWaits, row.figure) - std::begin(kWaits));
 }
 
 // Whether the second curve would only repeat the first one.

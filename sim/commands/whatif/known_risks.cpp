@@ -139,8 +139,7 @@ std::int64_t growth_of(const std::string& set, const Scenario& scenario) {
   const std::string path = set.substr(0, set.find('='));
   if (path == "cluster.disk.capacity" || path.ends_with(".visibility.timeout")) return 10;  // as in the fix table
   const auto is_limit = [&](std::string_view name) { return path.ends_with(name); };
-  if (std::none_of(std::begin(kLimits), std::end(kLimits), is_limit) || direction_of_set(set, scenario) != '>')
-    return 0;
+  if (std::ranges::none_of(kLimits, is_limit) || direction_of_set(set, scenario) != '>') return 0;
   const std::int64_t before = std::stoll(effective_value(path, scenario)),
                      after = std::stoll(set.substr(path.size() + 1));
   return before > 0 ? std::min(kMostGrowth, (after - 1) / before + 1) : 0;

@@ -39,8 +39,8 @@ const char* common_cause(const Result* result, const std::string& client) {
   for (std::size_t i = 0; result != nullptr && i < result->findings.size(); ++i) {
     const Finding& finding = result->findings[i];
     if (finding.kind != SymptomKind::reordered || !matches_client(finding.client, client)) continue;
-    const auto* row = std::find_if(std::begin(kCauses), std::end(kCauses),
-                                   [&](const auto& known) { return known.first == finding.explanation.cause; });
+    const auto* row =
+        std::ranges::find_if(kCauses, [&](const auto& known) { return known.first == finding.explanation.cause; });
     if (row == std::end(kCauses) || (common != nullptr && std::string_view{common} != row->second)) return nullptr;
     common = row->second;
   }

@@ -132,8 +132,6 @@ void add_verdict_lines(PrintedTable& table, std::span<const Result> runs, std::s
     table.lines.push_back(verdict_line(row, columns, seeds, cells));
 }
 
-bool is_verdict_cell(std::string_view text) {
-  return std::count(std::begin(kVerdictWords), std::end(kVerdictWords), text) > 0;
-}
+bool is_verdict_cell(std::string_view text) { return std::ranges::count(kVerdictWords, text) > 0; }
 
 }  // namespace kafkasim::sim

@@ -118,7 +118,7 @@ bool PageRecorder::watches(std::size_t kind) const {
       kNoteKind<TopicDeleted>,     kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
       kNoteKind<BrokerFencing>,    kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
       kNoteKind<LogCompacted>,     kNoteKind<ControllerChanged>,  kNoteKind<QuorumRoleChanged>};
-  return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
+  return std::ranges::contains(kKinds, kind);
 }
 
 void PageRecorder::executing(const World& world, std::uint64_t number, const Event& event) {

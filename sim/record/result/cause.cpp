@@ -15,7 +15,7 @@ bool has_property(Cause cause, CauseProperty property) {
 #undef KAFKASIM_CAUSE
   };
   const auto& properties = kProperties[static_cast<std::size_t>(cause)];
-  return property != none && std::find(std::begin(properties), std::end(properties), property) != std::end(properties);
+  return property != none && std::ranges::contains(properties, property);
 }
 
 std::string id_of(Cause cause) {

@@ -83,8 +83,8 @@ void place_unprocessed(const OutsideReading& reading, std::int64_t first, std::i
 bool is_streams_topic(std::string_view topic, const std::string& group) {
   constexpr std::string_view kEndings[] = {"-repartition", "-changelog", "-subscription-registration-topic",
                                            "-subscription-response-topic"};
-  return topic.starts_with(group + "-") && std::any_of(std::begin(kEndings), std::end(kEndings),
-                                                       [topic](std::string_view end) { return topic.ends_with(end); });
+  return topic.starts_with(group + "-") &&
+         std::ranges::any_of(kEndings, [topic](std::string_view end) { return topic.ends_with(end); });
 }
 
 bool has_commit(const View& view, TopicId topic) {

@@ -230,7 +230,7 @@ class TypeChecker {
   std::string rate_error(const Term& rate) const {
     static constexpr std::string_view kTotals[] = {"sent", "acked", "delivered", "processed"};
     const bool total = left_.kind == Expression::Kind::name && !left_.key.contains(',') &&
-                       std::find(std::begin(kTotals), std::end(kTotals), left_.name.name->name) != std::end(kTotals);
+                       std::ranges::contains(kTotals, left_.name.name->name);
     const bool client = total && (!left_.name.subject.producers.empty() || !left_.name.subject.group.empty());
     if (client)
       return error_text("write throughput" + left_.key.substr(left_.key.find('(')) + " to compare with " + rate.key);

@@ -264,9 +264,7 @@ struct Binder {
       return time.has_value();
     }
     if (kind == "exception") return is_exception(only) && (subject.word = only, true);
-    if (kind == "anomaly")
-      return std::find(std::begin(kAnomalies), std::end(kAnomalies), only) != std::end(kAnomalies) &&
-             (subject.word = only, true);
+    if (kind == "anomaly") return std::ranges::contains(kAnomalies, only) && (subject.word = only, true);
     if (kind == "word") return (subject.word = only, true);
     if (kind == "number") {
       const auto number = read_integer(only);
@@ -373,7 +371,7 @@ std::vector<std::string_view> signatures_of(const Name& row) {
 // For a topic with a single partition, these give that partition's value instead of a list.
 bool takes_only_partition(const Name& row) {
   static constexpr std::string_view kSingle[] = {"owner", "reads_from", "first_offset", "dir", "truncations"};
-  return std::find(std::begin(kSingle), std::end(kSingle), row.name) != std::end(kSingle);
+  return std::ranges::contains(kSingle, row.name);
 }
 
 // `p99(latency(p))` is how other tools write `latency(p, p99)`. Empty if the call is not of that form.

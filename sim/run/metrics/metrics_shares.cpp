@@ -223,7 +223,7 @@ bool applies_to_share_groups(const Name& row) {
                                                  "unread"};
   if (row.signature.starts_with("share_")) return true;
   if (row.name == "delivered") return row.signature == "G, tp?";
-  return std::find(std::begin(kCommon), std::end(kCommon), row.name) != std::end(kCommon);
+  return std::ranges::contains(kCommon, row.name);
 }
 
 }  // namespace kafkasim::sim

@@ -65,8 +65,7 @@ bool reads_skipped_work(const Scenario& scenario) {
                                            "read_from_cache",      "read_from_disk",  "size",      "burrow"};
   constexpr std::string_view kOffsetsTopic = "__consumer_offsets";
   for (const MetricUse& use : metric_uses(scenario))
-    if (std::count(std::begin(kMetrics), std::end(kMetrics), use.name->name) > 0 || use.text.contains(kOffsetsTopic))
-      return true;
+    if (std::ranges::count(kMetrics, use.name->name) > 0 || use.text.contains(kOffsetsTopic)) return true;
   return std::ranges::any_of(scenario.topics, [&](const TopicSpec& topic) { return topic.name == kOffsetsTopic; });
 }
 

@@ -40,9 +40,9 @@ ParseError with_hint(std::string_view text, ParseError error) {
         "unexpected '" + std::string{rest.substr(0, std::max<std::size_t>(first_character(rest).bytes, 1))} + "'";
     return error;
   }
-  const auto* const match = std::find_if(
-      std::begin(kExpressionHints), std::end(kExpressionHints),
-      [&](const ExpressionHint& hint) { return before.ends_with(hint.before) && rest.starts_with(hint.after); });
+  const auto* const match = std::ranges::find_if(kExpressionHints, [&](const ExpressionHint& hint) {
+    return before.ends_with(hint.before) && rest.starts_with(hint.after);
+  });
   if (match != std::end(kExpressionHints)) error.message += "; " + std::string{match->advice};
   return error;
 }

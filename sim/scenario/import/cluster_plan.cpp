@@ -83,8 +83,7 @@ class ClusterPlanner {
   }
 
   bool is_decided_by_controller(std::string_view name) const {
-    return std::find(std::begin(kControllerSettings), std::end(kControllerSettings), name) !=
-               std::end(kControllerSettings) ||
+    return std::ranges::contains(kControllerSettings, name) ||
            (name == "min.insync.replicas" && imported_.release.number >= kControllerDecidesMinIsr);
   }
 

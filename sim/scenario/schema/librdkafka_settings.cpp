@@ -74,7 +74,7 @@ constexpr std::string_view kDependentSettings[] = {"enable.idempotence",
                                                    "fetch.max.bytes"};
 
 std::uint32_t written_bit(std::string_view name) {
-  const auto* found = std::find(std::begin(kDependentSettings), std::end(kDependentSettings), name);
+  const auto* found = std::ranges::find(kDependentSettings, name);
   return found == std::end(kDependentSettings) ? 0 : 1U << (found - std::begin(kDependentSettings));
 }
 

@@ -59,7 +59,7 @@ bool is_refused_by_share_consumers(std::string_view name) {
       "group.protocol",      "group.remote.assignor", "heartbeat.interval.ms",
       "interceptor.classes", "isolation.level",       "partition.assignment.strategy",
       "session.timeout.ms"};
-  return std::find(std::begin(kRefused), std::end(kRefused), name) != std::end(kRefused);
+  return std::ranges::contains(kRefused, name);
 }
 
 SettingValues member_setting_values(const MemberSpec& member, const ShareBrokerConfig& broker) {

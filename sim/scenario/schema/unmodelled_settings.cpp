@@ -91,8 +91,8 @@ bool is_deployment_setting(std::string_view name) {
                                             "delegation.token.",
                                             "interceptor.classes",
                                             "config.providers"};
-  return name == "log.dir" || std::any_of(std::begin(kPrefixes), std::end(kPrefixes),
-                                          [&](std::string_view prefix) { return name.starts_with(prefix); });
+  return name == "log.dir" ||
+         std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return name.starts_with(prefix); });
 }
 
 bool was_removed(std::string_view name) {

@@ -158,7 +158,7 @@ void check_entry_with_mirror(Context& context, const MirrorSpec& mirror, const E
 void verbs::FailOver::read(ActionReader& in) {
   constexpr std::string_view kChoices[] = {"synced", "translated", "same", "earliest", "latest"};
   if (const auto word = in.section.get<std::string>("offsets"))
-    offsets = static_cast<FailoverOffsets>(std::find(std::begin(kChoices), std::end(kChoices), *word) - kChoices);
+    offsets = static_cast<FailoverOffsets>(std::ranges::find(kChoices, *word) - kChoices);
 }
 
 void read_mirror(Context& context, const Node* node, Scenario& scenario) {

@@ -83,7 +83,7 @@ void read_told_entry(Context& context, const std::string& told, Scenario& scenar
   read_timeline(context, &list, scenario.consumers, scenario.timeline);
   if (scenario.timeline.size() == before) return;
   const std::string verb{scenario.timeline.back().verb().name};
-  if (std::find(std::begin(kToldVerbs), std::end(kToldVerbs), verb) == std::end(kToldVerbs))
+  if (!std::ranges::contains(kToldVerbs, verb))
     context.error(place, in_quotes(verb) + " cannot be added during a run; put it into the scenario's timeline");
 }
 

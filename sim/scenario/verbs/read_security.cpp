@@ -14,7 +14,7 @@ AclOperations read_acl_operations(const ActionReader& in, std::string_view key) 
   const auto words = in.section.items(key);
   AclOperations operations = 0;
   for (const Node* word : words) {
-    const auto* found = std::find(std::begin(kAclOperationNames), std::end(kAclOperationNames), word->text);
+    const auto* found = std::ranges::find(kAclOperationNames, word->text);
     if (found != std::end(kAclOperationNames))
       operations |= acl_bit(static_cast<AclOperation>(found - std::begin(kAclOperationNames)));
     else

@@ -145,7 +145,7 @@ std::vector<Shared::Quota> all_quotas(const Call& call) {
 std::ptrdiff_t place_in_response(const Call& call, std::string_view key) {
   static constexpr std::string_view kFirst[] = {"client-id", "consumer_byte_rate", "request_percentage"};
   if (!call.rules().orders_quotas) return 0;
-  return std::find(std::begin(kFirst), std::end(kFirst), key) - std::begin(kFirst);
+  return std::ranges::find(kFirst, key) - std::begin(kFirst);
 }
 
 Data& add_entity(Call& call, const Entity& entity) {

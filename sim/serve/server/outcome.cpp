@@ -45,9 +45,8 @@ bool is_exit_status(std::string_view outcome) { return outcome.starts_with("stat
 
 bool is_death_by_signal(std::string_view outcome) {
   constexpr int kCrashes[] = {SIGILL, SIGABRT, SIGBUS, SIGFPE, SIGKILL, SIGSEGV};
-  return outcome.starts_with("signal ") || std::any_of(std::begin(kCrashes), std::end(kCrashes), [outcome](int number) {
-           return outcome == status_outcome(128 + number);
-         });
+  return outcome.starts_with("signal ") ||
+         std::ranges::any_of(kCrashes, [outcome](int number) { return outcome == status_outcome(128 + number); });
 }
 
 }  // namespace kafkasim::sim::wire

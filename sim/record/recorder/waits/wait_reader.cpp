@@ -29,7 +29,7 @@ bool WaitReader::watches(std::size_t note_kind) {
   constexpr std::size_t kKinds[] = {kNoteKind<BatchError>,         kNoteKind<ClientError>, kNoteKind<OffsetsCommitted>,
                                     kNoteKind<PartitionsAssigned>, kNoteKind<PositionSet>, kNoteKind<ProducerIdentity>,
                                     kNoteKind<GroupStateChanged>};
-  return std::find(std::begin(kKinds), std::end(kKinds), note_kind) != std::end(kKinds);
+  return std::ranges::contains(kKinds, note_kind);
 }
 
 void WaitReader::noted(const World& world, HostIndex origin, const Note& note) {
@@ -41,7 +41,7 @@ void WaitReader::noted(const World& world, HostIndex origin, const Note& note) {
       client.retried[failure->partition] = {head->serial, failure->error};
   } else if (const auto* error = get_if<ClientError>(&note)) {
     constexpr std::string_view kOthers[] = {"Fetch", "ListOffsets", "OffsetForLeaderEpoch", "Metadata"};
-    if (std::find(std::begin(kOthers), std::end(kOthers), error->api) != std::end(kOthers)) return;
+    if (std::ranges::contains(kOthers, error->api)) return;
     client.error = error->error;
     client.error_at = world.now();
   } else if (const auto* change = get_if<GroupStateChanged>(&note)) {

@@ -16,8 +16,7 @@ namespace {
 
 bool lists_brokers(const Term& term) {
   static constexpr std::string_view kBrokerLists[] = {"isr", "elr", "replicas", "adding", "removing"};
-  return term.kind == Expression::Kind::name &&
-         std::count(std::begin(kBrokerLists), std::end(kBrokerLists), term.name.name->name) > 0;
+  return term.kind == Expression::Kind::name && std::ranges::count(kBrokerLists, term.name.name->name) > 0;
 }
 
 // A list of brokers, such as `isr`, whose items are counted for a whole topic. That counts the topic's partitions.
@@ -200,8 +199,8 @@ ConditionParts parts_of_condition(const std::string& text) {
     if (token.kind == Token::Kind::text) continue;
     depth += token.text == "(" || token.text == "[" ? 1 : token.text == ")" || token.text == "]" ? -1 : 0;
     if (depth > 0) continue;
-    if (std::count(std::begin(kOperators), std::end(kOperators), token.text) > 0) bound = std::min(bound, token.column);
-    if (std::count(std::begin(kScopes), std::end(kScopes), token.text) > 0) scope = std::min(scope, token.column);
+    if (std::ranges::count(kOperators, token.text) > 0) bound = std::min(bound, token.column);
+    if (std::ranges::count(kScopes, token.text) > 0) scope = std::min(scope, token.column);
   }
   bound = std::min(bound, scope);
   const auto part = [&text](std::size_t from, std::size_t to) {

@@ -68,9 +68,8 @@ std::int64_t milliseconds(std::string_view text) {
   while (!text.empty()) {
     const std::size_t digits = std::min(text.find_first_not_of("0123456789."), text.size());
     const std::size_t end = std::min(text.find_first_of("0123456789", digits), text.size());
-    const auto* const unit = std::find_if(std::begin(kUnits), std::end(kUnits), [&](const SpringUnit& candidate) {
-      return candidate.name == text.substr(digits, end - digits);
-    });
+    const auto* const unit = std::ranges::find_if(
+        kUnits, [&](const SpringUnit& candidate) { return candidate.name == text.substr(digits, end - digits); });
     if (unit == std::end(kUnits) || sum > kMaxSum) return -1;
     std::string figures{text.substr(0, digits)};
     std::int64_t scale = unit->nanoseconds;
@@ -123,8 +122,8 @@ std::string path_of_variable(std::string_view variable, bool spring) {
 
 std::string_view kafka_name(Section section, std::string_view property) {
   const auto find = [&](const auto& names) {
-    const auto* const found = std::find_if(std::begin(names), std::end(names),
-                                           [&](const SpringName& entry) { return entry.property == property; });
+    const auto* const found =
+        std::ranges::find_if(names, [&](const SpringName& entry) { return entry.property == property; });
     return found == std::end(names) ? std::string_view{} : found->setting;
   };
   return section == Section::producer ? find(kProducerNames) : find(kConsumerNames);
@@ -164,8 +163,7 @@ bool is_deployment_property(std::string_view property) {
                                             "valueserializer",
                                             "valuedeserializer",
                                             "admin"};
-  return std::any_of(std::begin(kPrefixes), std::end(kPrefixes),
-                     [&](std::string_view prefix) { return property.starts_with(prefix); });
+  return std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return property.starts_with(prefix); });
 }
 
 }  // namespace kafkasim::sim

@@ -369,8 +369,8 @@ class BitnamiChart {
 }  // namespace
 
 bool has_old_chart_setting(const Node& values) {
-  return std::any_of(std::begin(kOldChartSettings), std::end(kOldChartSettings),
-                     [&](const ChartSetting& setting) { return values.find(setting.key) != nullptr; });
+  return std::ranges::any_of(kOldChartSettings,
+                             [&](const ChartSetting& setting) { return values.find(setting.key) != nullptr; });
 }
 
 void read_bitnami_chart(const Node& values, int chart, const std::string& cluster, ImportedConfig& imported) {
