@@ -24,7 +24,7 @@ set(KAFKASIM_HOT_OPTIONS "")
 set(KAFKASIM_COLD_OPTIONS "")
 if(CMAKE_BUILD_TYPE STREQUAL Release AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O[123]")
   if(EMSCRIPTEN)  # unoptimized code would multiply the size of the playground
-    set(KAFKASIM_COLD_OPTIONS -O1)
+    set(KAFKASIM_COLD_OPTIONS -Oz)
   elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
     set(KAFKASIM_COLD_OPTIONS -O0)
   else()

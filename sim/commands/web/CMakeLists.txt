@@ -8,7 +8,9 @@ kafkasim_module(web
 kafkasim_files_alone(web xxhash.cpp)
 
 kafkasim_executable(kafkasim)
-target_link_options(kafkasim PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_NAME=Kafkasim -sENVIRONMENT=worker,node
+# Above -O1, the link runs Binaryen, whose version in conda-forge's Emscripten is too old for its clang. A newer one
+# needs minutes to save 5 % of the compressed size.
+target_link_options(kafkasim PRIVATE -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=Kafkasim -sENVIRONMENT=worker,node
   -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=4MB -sEXPORTED_FUNCTIONS=_malloc,_free
   -sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8)
 

@@ -14,7 +14,7 @@ namespace {
 // Spreadsheets skip leading white space. Leading apostrophes are skipped too, so that csv_text() is an exact inverse.
 bool looks_like_formula(std::string_view text) {
   const std::size_t first = text.find_first_not_of("' \t\r\n");
-  return first != std::string_view::npos && std::string_view{"=+-@"}.find(text[first]) != std::string_view::npos;
+  return first != std::string_view::npos && std::string_view{"=+-@"}.contains(text[first]);
 }
 
 }  // namespace
@@ -33,7 +33,7 @@ std::string csv_text(std::string field) {
 }
 
 std::size_t Csv::column(std::string_view name) const {
-  const auto found = std::find(names.begin(), names.end(), name);
+  const auto found = std::ranges::find(names, name);
   return found == names.end() ? std::string::npos : static_cast<std::size_t>(found - names.begin());
 }
 
@@ -44,7 +44,7 @@ const std::string& Csv::text(std::size_t row, std::size_t column) const {
 
 double Csv::number(std::size_t row, std::size_t column) const {
   const std::string& field = text(row, column);
-  // libc++ has no std::from_chars for double. The program never leaves the "C" locale, so strtod is as reliable.
+  // Emscripten 4.0.9 has no std::from_chars for double. The program never leaves the "C" locale of strtod.
   char* end = nullptr;
   const double value = std::strtod(field.c_str(), &end);
   const bool decimal = !field.empty() && field.find_first_not_of("0123456789.eE+-") == std::string::npos;

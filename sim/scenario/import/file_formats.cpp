@@ -54,7 +54,7 @@ InputFile load_input(const std::string& path, const std::string& text) {
   if (parsed.broken_line == 0) file.documents = std::move(parsed.documents);
   if (is_code_file(file)) return file;
   if (const std::string foreign = describe_foreign_file(file); !foreign.empty()) refuse_file(path, foreign);
-  const auto mentions = [&](std::string_view text) { return file.text.contains(text); };
+  const auto mentions = [&](std::string_view part) { return file.text.contains(part); };
   // Values files and ConfigMaps can have templates inside their strings.
   const bool is_resource = file.text.starts_with("kind:") || mentions("\nkind:");
   if (yaml && mentions("{{") &&

@@ -26,7 +26,8 @@ const Json& member(const Json& json, const std::string& key) {
 
 const Json& at(const Json& json, std::string_view path) {
   const std::size_t slash = path.find('/');
-  const Json& inner = member(json, std::string{path.substr(0, slash)});
+  const std::string key{path.substr(0, slash)};
+  const Json& inner = member(json, key);
   return slash == std::string_view::npos ? inner : at(inner, path.substr(slash + 1));
 }
 
