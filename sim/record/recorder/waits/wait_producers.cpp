@@ -133,7 +133,7 @@ void WaitReader::expand_produce(const Wait& wait) {
   if (wait.partition.partition < 0)
     return add(Wait{.kind = WaitKind::metadata, .host = wait.host, .partition = wait.partition});
   const core::Producer& producer = *host.producer();
-  const auto key = [](const Pending& one) { return std::pair{one.partition, one.host}; };
+  const auto key = [](const Pending& entry) { return std::pair{entry.partition, entry.host}; };
   const Pending& pending = *std::ranges::lower_bound(pending_, std::pair{wait.partition, wait.host}, {}, key);
   const NodeId node = pending.node.known() ? pending.node : producer.believed_leader(wait.partition).id;
   if (!node.known()) return add(Wait{.kind = WaitKind::metadata, .host = wait.host, .partition = wait.partition});
