@@ -33,7 +33,7 @@ Json with_keys(const Json& object, std::initializer_list<const char*> keys) {
 Json comparable_writes(Json writes) {
   const auto replaced = [](const Json& kind) { return kind.get<std::string>().ends_with("PartitionMetadata"); };
   writes.erase(std::remove_if(writes.begin(), writes.end(), replaced), writes.end());
-  std::ranges::sort(writes);
+  std::sort(writes.begin(), writes.end());
   return writes;
 }
 

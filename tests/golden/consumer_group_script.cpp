@@ -287,7 +287,7 @@ Json ConsumerGroupScript::member_json(const core::ConsumerGroup& group, const Me
   if (member.target_value) seen["target"] = names_.json(member.target());
   Json& topics = seen["topics"] = Json::array();
   for (const TopicId topic : metadata.topics) topics.push_back(names_.name(topic));
-  std::ranges::sort(topics);
+  std::sort(topics.begin(), topics.end());
   seen["rebalance_ms"] = metadata.rebalance_timeout / 1ms;
   if (!metadata.instance_id.empty()) seen["instance"] = metadata.instance_id;
   if (!metadata.server_assignor.empty()) seen["assignor"] = metadata.server_assignor;

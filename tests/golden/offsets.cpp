@@ -154,7 +154,7 @@ class OffsetScript {
     Json expired = Json::array();
     for (const auto& [tp, unused] : before)
       if (!coordinator_.committed(group(step)).contains(tp)) expired.push_back(text(tp));
-    std::ranges::sort(expired);
+    std::sort(expired.begin(), expired.end());
     return expired;
   }
 
