@@ -387,7 +387,7 @@ Verdict judge_offsets(const Json& golden_case) {
     }
     if (op == "cleanup_expired_offsets") {
       Json expired = step.at("expect").value("writes", Json::array());
-      std::ranges::sort(expired);
+      std::sort(expired.begin(), expired.end());
       const Json seen = script.sweep(step);
       comparison.same(where, expired.size(), seen.size());
       if (step.at("expect").value("all_expired", false)) break;  // The simulator also deletes the empty group.

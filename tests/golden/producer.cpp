@@ -236,7 +236,7 @@ class AccumulatorScript {
       std::vector<ProducerBatch> batches = accumulator_.drain(node_of(integer(node)), metadata_, nullptr, now_);
       Json& list = seen[std::to_string(integer(node))] = described(batches);
       if (config_.partitioner_adaptive) {
-        std::ranges::sort(list);
+        std::sort(list.begin(), list.end());
         std::ranges::sort(expected[std::to_string(integer(node))]);
       }
       for (ProducerBatch& batch : batches) drained_.push_back(std::move(batch));

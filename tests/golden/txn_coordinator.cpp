@@ -307,8 +307,8 @@ Verdict judge_transitions(const Json& golden_case) {
     for (int to = 0; to < kStates; ++to)
       if (core::is_valid_transition(static_cast<TransactionState>(from), static_cast<TransactionState>(to)))
         seen.push_back({name(static_cast<TransactionState>(from)), name(static_cast<TransactionState>(to))});
-  std::ranges::sort(expected);
-  std::ranges::sort(seen);
+  std::sort(expected.begin(), expected.end());
+  std::sort(seen.begin(), seen.end());
   return {expected.dump(), seen.dump()};
 }
 
