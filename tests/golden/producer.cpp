@@ -237,7 +237,8 @@ class AccumulatorScript {
       Json& list = seen[std::to_string(integer(node))] = described(batches);
       if (config_.partitioner_adaptive) {
         std::sort(list.begin(), list.end());
-        std::ranges::sort(expected[std::to_string(integer(node))]);
+        Json& wanted = expected[std::to_string(integer(node))];
+        std::sort(wanted.begin(), wanted.end());
       }
       for (ProducerBatch& batch : batches) drained_.push_back(std::move(batch));
     }
