@@ -60,4 +60,4 @@ consumers:
 timeline:
 - {at: 6006ms, power_loss: appa, for: 13778ms}
 - {at: 36525ms, power_loss: followers of t-0, for: 8101ms}
-expect: [skipped(mix) == 0, skipped(ru) == 59, skipped(rc) == 37]
+expect: [skipped(mix) == 0, skipped(ru) == 69, skipped(rc) == 11]
