@@ -14,4 +14,4 @@ timeline:
   - { id: outage, at: 5s, power_loss: coordinator of p, for: 90s }
 expect:
   - acked(p) == 2000  # 100 s at 20/s
-  - outage(p) < 15s  # the broker's session of 9 s, and at most three request timeouts
+  - latency(p, max) < 15s  # the broker's session of 9 s, and at most three request timeouts
