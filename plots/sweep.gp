@@ -1,6 +1,6 @@
 # Draws a picture of a sweep, which has one panel. Besides the files of panels.gp it reads `tiles`, the cells of a heat
 # map: column, row, shade and colour. A shade is from 0 to 1; -1 means no value, and -2 an invalid cell.
-# The kinds of curves are those of SweepStroke in sim/commands/sweepplot/sweep_charts.hpp:
+# The kinds of curves are those of SweepStroke in sim/experiments/sweepplot/sweep_charts.hpp:
 # 1 line, 2 point, 3 hollow point, 4 and 5 their samples in the legend, 6 the line at zero, 7 to 9 larger points.
 format = ARG1
 scripts = ARG2

@@ -15,7 +15,7 @@ if(NOT d3_banner MATCHES " v5\\.")
 endif()
 
 if(EMSCRIPTEN)
-  include(${PROJECT_SOURCE_DIR}/sim/commands/web/dependencies.cmake)
+  include(${PROJECT_SOURCE_DIR}/sim/web/wasm/dependencies.cmake)
   return()
 endif()
 

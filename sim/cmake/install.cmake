@@ -14,11 +14,11 @@ install(FILES docs/reference/glossary.md docs/reference/errors.md  # for `explai
 install(PROGRAMS scenarios/cluster/sweep-ssh scenarios/cluster/sweep-slurm
         DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/scenarios/cluster)
 install(FILES scenarios/cluster/common.sh DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/scenarios/cluster)
-install(FILES sim/commands/cli/completion/kafkasim.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions
+install(FILES sim/cli/completion/kafkasim.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions
         RENAME kafkasim)
-install(FILES sim/commands/cli/completion/_kafkasim DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
-install(FILES sim/commands/cli/completion/kafkasim.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
-install(FILES sim/commands/cli/man/kafkasim.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+install(FILES sim/cli/completion/_kafkasim DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
+install(FILES sim/cli/completion/kafkasim.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
+install(FILES sim/cli/man/kafkasim.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES LICENSE README.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR})
 # These files exist only after a build of the web preset.

@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/bench/benchmark.hpp"

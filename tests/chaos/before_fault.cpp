@@ -5,14 +5,14 @@
 
 #include <fmt/format.h>
 
-#include "sim/commands/runner/scenario_tree.hpp"
-#include "sim/commands/shrink/reductions.hpp"
-#include "sim/commands/whatif/timeline_entries.hpp"
+#include "sim/advice/symptoms/timeline_entries.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/experiments/shrink/reductions.hpp"
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/scenario/edit/scenario_tree.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/corruptions.hpp"
 #include "tests/chaos/properties.hpp"

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "sim/commands/runner/recorded_run.hpp"
-#include "sim/commands/whatif/timeline_entries.hpp"
+#include "sim/advice/symptoms/timeline_entries.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/result/reasons.hpp"

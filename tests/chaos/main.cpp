@@ -9,7 +9,6 @@
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
 //   kafkasim_chaos --explanations --no-reruns ...     only the claims, on scenarios of the whole language
 //   kafkasim_chaos --explanations --overlapping ...   the same with two or three overlapping faults (scenario.hpp)
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cmath>
 #include <fstream>
@@ -20,9 +19,11 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/cli/command_line.hpp"
-#include "sim/commands/cli/interrupt.hpp"
-#include "sim/commands/runner/recorded_run.hpp"
+#include <CLI/CLI.hpp>
+
+#include "sim/api/recorded_run.hpp"
+#include "sim/cli/command_line.hpp"
+#include "sim/cli/interrupt.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/expect/condition.hpp"

@@ -2,7 +2,7 @@
 
 #include <iostream>
 
-#include "sim/commands/cli/command_line.hpp"
+#include "sim/cli/command_line.hpp"
 
 namespace kafkasim::chaos {
 

@@ -223,5 +223,5 @@ def fish(tables):
 
 
 def completions(tables):
-    """The text of each file of sim/commands/cli/completion."""
+    """The text of each file of sim/cli/completion."""
     return {"kafkasim.bash": bash(tables), "_kafkasim": zsh(tables), "kafkasim.fish": fish(tables)}

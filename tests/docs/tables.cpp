@@ -7,10 +7,10 @@
 
 #include <fmt/format.h>
 
-#include "sim/commands/cli/command_help.hpp"
-#include "sim/commands/cli/lessons.hpp"
-#include "sim/commands/whatif/symptom.hpp"
+#include "sim/advice/symptoms/symptom.hpp"
+#include "sim/cli/command_help.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/course/lessons/lessons.hpp"
 #include "sim/run/expect/type_check.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/literals/text_file.hpp"

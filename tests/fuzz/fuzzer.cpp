@@ -7,10 +7,10 @@
 #include <map>
 #include <regex>
 
-#include "sim/commands/sweepplot/sweep_pictures.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/trace_file.hpp"
+#include "sim/experiments/sweepplot/sweep_pictures.hpp"
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/plot/integrity_warnings.hpp"
 #include "sim/present/plot/plots.hpp"

@@ -11,7 +11,7 @@
 #include <random>
 
 #include "core/base/client_quota.hpp"
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/scripted_client.hpp"
 

@@ -107,7 +107,7 @@ def scenario_alone(*options: str) -> Callable[[Entry], list[str] | None]:
 
 def verdicts_alone(entry: Entry) -> list[str] | None:
     file = entry.name.split()[0]
-    return script("tests/why/check", file) if file.endswith(".yaml") else None
+    return script("tests/sim/advice/why/check", file) if file.endswith(".yaml") else None
 
 
 EXPLAIN = ("--explanations", "--sample")
@@ -137,7 +137,7 @@ def lesson_expectations(seed: int, *only: str) -> list[str]:
 
 
 PROGRAM, SANITIZED = "build/release/bin/kafkasim", "build/fuzz/bin/kafkasim"
-IMPORT_RUNS = "tests/sim/scenario/import/test_runs.py"
+IMPORT_RUNS = "tests/sim/import/test_runs.py"
 # The scripts of tests/run that also run under the sanitizers.
 SCRIPTS = ["chaos_found", "course", "exercise_command", "file_names", "file_protection", "monitoring", "pytest_example"]
 
@@ -152,7 +152,7 @@ def variations() -> list[list[str]]:
         script("tests/report/page/diagram_layout.py", PROGRAM, "scenarios"),
         ["node", "tests/report/page/menu_actions.js", PROGRAM],
         script("tests/commands/search/check", PROGRAM),
-        script("tests/why/check", *files("tests/why/cases/*.yaml")),
+        script("tests/sim/advice/why/check", *files("tests/sim/advice/why/cases/*.yaml")),
     ]
 
 
@@ -228,7 +228,7 @@ ROTATION = [
     Check("explanations/lessons", "the findings of lessons",
           lambda seed: chaos(*EXPLAIN, *part(lessons(), 8, seed)), alone=scenario_alone(*EXPLAIN)),
     Check("verdicts", "each verdict of `why` for lessons and random scenarios, repeated with `run --set`",
-          lambda seed: script("tests/why/check", "--random", seeds(3, seed)[1], *part(lessons(), 3, seed)),
+          lambda seed: script("tests/sim/advice/why/check", "--random", seeds(3, seed)[1], *part(lessons(), 3, seed)),
           alone=verdicts_alone),
     random_scenarios("explanations/claims", "the findings of random scenarios in the whole language", 30,
                      *EXPLAIN, "--no-reruns"),
@@ -281,7 +281,7 @@ ROTATION = [
           lambda seed: script("tests/tidy/libraries", "build/release/objects.txt")),
     Check("fixed/vocabulary", "messages and comments use Kafka's terms", lambda seed: script("tests/tidy/vocabulary")),
     Check("fixed/verdicts", "each property of the check `verdicts` detects a planted fault",
-          lambda seed: [*PYTEST, "tests/why/test_faults.py"]),
+          lambda seed: [*PYTEST, "tests/sim/advice/why/test_faults.py"]),
     Check("fixed/imports", "each sample of `import` runs, also with a broker crash",
           lambda seed: [*PYTEST, IMPORT_RUNS]),
     Check("intervals", "95 % of the confidence intervals of a sweep contain the true value",
@@ -319,7 +319,7 @@ BY_NAME = [
           lambda seed: ["kafkasim_chaos", "--explanations", "--overlapping", "--seeds", "21..1020"], timeout=3 * 3600,
           alone=scenario_alone(*EXPLAIN, "--overlapping")),
     Check("all/verdicts", "each verdict of `why` for all lessons and 100 random scenarios",
-          lambda seed: script("tests/why/check", "--random", "1..100", *lessons()), timeout=3 * 3600),
+          lambda seed: script("tests/sim/advice/why/check", "--random", "1..100", *lessons()), timeout=3 * 3600),
     Check("all/lessons", "the exact share of unknown causes in all lessons",
           lambda seed: ["kafkasim_chaos", "--explanations", *lessons()], timeout=3 * 3600,
           alone=scenario_alone(*EXPLAIN)),

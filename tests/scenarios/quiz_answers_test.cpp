@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

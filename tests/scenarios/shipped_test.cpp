@@ -3,7 +3,7 @@
 #include <map>
 #include <sstream>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/group/coordinator.hpp"
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/scenario/reader/reader.hpp"

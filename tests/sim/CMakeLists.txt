@@ -3,15 +3,15 @@ kafkasim_unit_tests(sim
   analysis/claims/claim_corpus.cpp analysis/claims/false_sentences_test.cpp
   analysis/causes/steps_test.cpp analysis/problems/problems_test.cpp analysis/problems/wait_causes_test.cpp
     analysis/problems/short_histories_test.cpp
-  commands/apptest/bugs_test.cpp
-  commands/cli/command_line_test.cpp commands/cli/compare_command_test.cpp commands/cli/drill_command_test.cpp
-  commands/cli/learn_command_test.cpp
-  commands/cli/explore_command_test.cpp commands/cli/help_and_hints_test.cpp commands/cli/output_errors_test.cpp
-  commands/cli/run_limits_test.cpp commands/cli/state_command_test.cpp commands/explore/exploration_test.cpp
-  commands/search/search_test.cpp commands/shrink/shrink_test.cpp commands/state/described_group_test.cpp
-  commands/sweep/statistics_test.cpp commands/sweep/sweep_command_test.cpp commands/sweepplot/sweep_pictures_test.cpp
-  commands/whatif/fix_table_test.cpp
-  commands/whatif/prefix_snapshot_test.cpp commands/why/answer_test.cpp common/text/catalogue_test.cpp
+  apptest/bugs_test.cpp
+  cli/command_line_test.cpp cli/compare_command_test.cpp cli/drill_command_test.cpp
+  cli/learn_command_test.cpp
+  cli/explore_command_test.cpp cli/help_and_hints_test.cpp cli/output_errors_test.cpp
+  cli/run_limits_test.cpp cli/state_command_test.cpp experiments/explore/exploration_test.cpp
+  course/search/search_test.cpp experiments/shrink/shrink_test.cpp state/described_group_test.cpp
+  experiments/sweep/statistics_test.cpp experiments/sweep/sweep_command_test.cpp experiments/sweepplot/sweep_pictures_test.cpp
+  advice/fixes/fix_table_test.cpp
+  advice/reruns/prefix_snapshot_test.cpp advice/why/answer_test.cpp common/text/catalogue_test.cpp
   common/text/message_test.cpp common/text/number_format_test.cpp common/util/json_value_test.cpp
   common/util/json_writer_test.cpp common/util/parallel_test.cpp common/util/strings_test.cpp
   common/util/subprocess_test.cpp common/util/trace_file_test.cpp
@@ -26,7 +26,7 @@ kafkasim_unit_tests(sim
   record/recorder/facts_test.cpp record/recorder/lag_test.cpp record/recorder/series_test.cpp
   present/files/stored_figures_test.cpp present/plot/flow_test.cpp
   record/recorder/waits_test.cpp record/result/result_test.cpp record/trace/trace_compare_test.cpp
-  scenario/expression/parser_test.cpp scenario/expression/value_test.cpp scenario/import/import_test.cpp
+  scenario/expression/parser_test.cpp scenario/expression/value_test.cpp import/import_test.cpp
   scenario/literals/iso_duration_test.cpp scenario/literals/properties_test.cpp scenario/literals/values_test.cpp
   scenario/reader/bad_input_test.cpp scenario/reader/damaged_files_test.cpp scenario/reader/differences_test.cpp
   scenario/reader/load.cpp scenario/reader/overrides_test.cpp scenario/reader/reader_test.cpp

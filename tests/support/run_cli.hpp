@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/cli/command_line.hpp"
+#include "sim/cli/command_line.hpp"
 
 namespace kafkasim::sim::testing {
 

@@ -1,4 +1,4 @@
-// Whole screens of output, stored in tests/sim/commands/cli/snapshots. KAFKASIM_REWRITE=1 stores the actual output.
+// Whole screens of output, stored in tests/sim/cli/snapshots. KAFKASIM_REWRITE=1 stores the actual output.
 #pragma once
 
 #include <cstdlib>
@@ -12,7 +12,7 @@
 namespace kafkasim::sim::testing {
 
 inline void check_snapshot(const std::string& name, const std::string& actual) {
-  const std::string path = KAFKASIM_SOURCE_DIR "/tests/sim/commands/cli/snapshots/" + name + ".txt";
+  const std::string path = KAFKASIM_SOURCE_DIR "/tests/sim/cli/snapshots/" + name + ".txt";
   if (const char* rewrite = std::getenv("KAFKASIM_REWRITE"); rewrite != nullptr && std::string_view{rewrite} == "1")
     std::ofstream{path, std::ios::binary} << actual;
   std::ostringstream stored;

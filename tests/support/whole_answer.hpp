@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/commands/why/answer_text.hpp"
+#include "sim/present/advice/answer_text.hpp"
 
 namespace kafkasim::sim {
 

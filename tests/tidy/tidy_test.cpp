@@ -143,7 +143,7 @@ TEST_CASE("the analysis and the presentation do not read message ids", "[tidy]")
   };
   std::string found;
   for (const SourceFile& file : files_below(
-           {"sim/analysis", "sim/record/result", "sim/present", "sim/commands/why", "sim/commands/whatif"}, kCode))
+           {"sim/analysis", "sim/record/result", "sim/present", "sim/advice/why", "sim/advice/reruns"}, kCode))
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
       const auto has = [&](const char* text) { return file.lines[i].find(text) != std::string::npos; };
       const auto covers = [&](const Excuse& excuse) { return file.path == excuse.path && has(excuse.text); };

@@ -1,4 +1,4 @@
-# Writes the HTML report. app/ has the scripts and styles that the program embeds.
+# Writes the HTML report. sim/web/app has the scripts and styles that the program embeds.
 kafkasim_module(page
   DEPENDS plot
   SOURCES page_charts.cpp page_figures.cpp page_file.cpp)
@@ -7,7 +7,8 @@ if(EMSCRIPTEN)  # the playground is the HTML report already
   return()
 endif()
 
-file(GLOB_RECURSE page_files CONFIGURE_DEPENDS app/*.js app/*.css app/*.html app/d3.license)
+set(app ${PROJECT_SOURCE_DIR}/sim/web/app)
+file(GLOB_RECURSE page_files CONFIGURE_DEPENDS ${app}/*.js ${app}/*.css ${app}/*.html ${app}/d3.license)
 set(embed ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake)
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/page_assets.cpp)
 add_custom_command(OUTPUT ${assets} DEPENDS ${page_files} ${D3_JS} ${embed} VERBATIM

@@ -2,7 +2,7 @@
 #   cmake -D OUT=FILE.cpp -D D3=d3.min.js -P embed.cmake
 #   cmake -D TEMPLATE=FILE.html -D D3=d3.min.js -P embed.cmake     keeps the placeholders for title, data and engine
 # A page that is opened from a file cannot import modules. They therefore become one script, each in its own scope.
-set(app ${CMAKE_CURRENT_LIST_DIR}/app)
+set(app ${CMAKE_CURRENT_LIST_DIR}/../../web/app)
 # A module must be listed after the modules that it imports. File names must be unique across the folders.
 set(MODULES
     common/dom common/cause_links common/shell_words

@@ -1,5 +1,5 @@
 // A frame is the exact state of the cluster and its clients at one time. The cluster diagram of the report draws it.
-// sim/present/page/app/model/diagram.d.ts describes the fields.
+// sim/web/app/model/diagram.d.ts describes the fields.
 #pragma once
 
 #include <cstddef>

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/cli/command_line.hpp"
+#include "sim/cli/command_line.hpp"
 #include "sim/common/text/catalogue.hpp"
 
 int main(int argc, char** argv) {

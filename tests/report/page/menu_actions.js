@@ -8,7 +8,7 @@ const fs = require("fs");
 const os = require("os");
 const path = require("path");
 
-const APP = path.join(__dirname, "../../../sim/present/page/app");
+const APP = path.join(__dirname, "../../../sim/web/app");
 const CLICK_SECONDS = 4;
 const ONE_IN = process.env.KAFKASIM_QUICK ? 10 : 1;
 const HEADER = `name: menu

@@ -9,7 +9,7 @@ from served_report import ROOT, SCENARIO, Server, fingerprints, kafkasim, read_a
 
 
 def test_both_playgrounds_have_the_same_data(server):
-    pack = runpy.run_path(str(ROOT / "sim/commands/web/pack.py"))
+    pack = runpy.run_path(str(ROOT / "sim/web/wasm/pack.py"))
     served, packed = server.page_data(), pack["playground_data"](ROOT / "scenarios")
     assert [key for key in served | packed if served.get(key) != packed.get(key)] == []
 

@@ -1,4 +1,4 @@
-// Writes `diagram` of page.json. sim/present/page/app/model/diagram.d.ts describes the format.
+// Writes `diagram` of page.json. sim/web/app/model/diagram.d.ts describes the format.
 #pragma once
 
 #include <string>

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -129,7 +129,7 @@ TEST_CASE("every cause has a case", "[analysis]") {
   };
   std::string text;
   for (const char* file :
-       {"analysis/causes/causes.txt", "analysis/causes/causes_in_files.list", "commands/why/questions.txt"})
+       {"analysis/causes/causes.txt", "analysis/causes/causes_in_files.list", "advice/why/questions.txt"})
     text += test::read_text(test::source_path("tests/sim/") + file);
   std::ranges::replace_if(text, [](char next) { return next == '=' || next == ';' || next == '\n'; }, ' ');
   std::string lacking;

@@ -2,8 +2,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
-#include "sim/commands/why/answer.hpp"
+#include "sim/advice/why/answer.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "tests/support/catch.hpp"

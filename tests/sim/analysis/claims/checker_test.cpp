@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <functional>
 
-#include "sim/commands/runner/recorded_run.hpp"
-#include "sim/commands/whatif/blame.hpp"
-#include "sim/commands/whatif/timeline_entries.hpp"
+#include "sim/advice/reruns/blame.hpp"
+#include "sim/advice/symptoms/timeline_entries.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

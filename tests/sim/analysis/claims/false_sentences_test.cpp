@@ -16,7 +16,7 @@
 #include "sim/analysis/causes/fact_index.hpp"
 #include "sim/analysis/claims/checker.hpp"
 #include "sim/analysis/claims/clause_rules.hpp"
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/record/result/reasons.hpp"

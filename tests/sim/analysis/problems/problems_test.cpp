@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/advice/why/answer.hpp"
 #include "sim/analysis/problems/problem_ranks.hpp"
-#include "sim/commands/runner/recorded_run.hpp"
-#include "sim/commands/why/answer.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/present/terminal/result_entries.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "tests/sim/scenario/reader/load.hpp"

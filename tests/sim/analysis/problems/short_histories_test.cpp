@@ -2,7 +2,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 

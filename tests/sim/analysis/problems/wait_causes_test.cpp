@@ -2,7 +2,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/result_entries.hpp"
 #include "tests/sim/scenario/reader/load.hpp"

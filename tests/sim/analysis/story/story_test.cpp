@@ -1,13 +1,12 @@
 // The story of each scenario in stories.txt. The wording in wording.txt is a
 // snapshot that KAFKASIM_REWRITE=1 updates.
-#include "sim/analysis/story/story.hpp"
-#include "core/base/stable_order.hpp"
-
 #include <algorithm>
 #include <string>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "core/base/stable_order.hpp"
+#include "sim/analysis/story/story.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "tests/sim/scenario/reader/load.hpp"

@@ -1,7 +1,4 @@
 // The message catalogue against the sources: no id lacks a template, and no template is unused.
-#include "sim/common/text/catalogue.hpp"
-#include "sim/analysis/problems/problem_kinds.hpp"
-
 #include <algorithm>
 #include <filesystem>
 #include <set>
@@ -9,7 +6,9 @@
 #include <string>
 
 #include "core/protocol/decision.hpp"
-#include "sim/commands/apptest/bugs.hpp"
+#include "sim/analysis/problems/problem_kinds.hpp"
+#include "sim/apptest/bugs.hpp"
+#include "sim/common/text/catalogue.hpp"
 #include "sim/record/facts/waits.hpp"
 #include "sim/record/result/cause.hpp"
 #include "sim/record/result/symptom_kind.hpp"

@@ -1,8 +1,9 @@
 // The stages of a followed record, beside the facts that the run reports elsewhere.
-#include <nlohmann/json.hpp>
 #include <string>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include <nlohmann/json.hpp>
+
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

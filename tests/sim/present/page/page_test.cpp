@@ -1,9 +1,10 @@
 // The data of the HTML report for small runs (curves, machine states, client metadata, lost records), and the HTML
 // file.
 #include <algorithm>
+
 #include <nlohmann/json.hpp>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/present/page/page_file.hpp"
 #include "sim/record/replay/curve.hpp"

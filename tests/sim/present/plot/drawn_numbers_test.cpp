@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/slide.hpp"
 #include "sim/record/result/start_up.hpp"

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <filesystem>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/plot/plot_table.hpp"

@@ -1,5 +1,5 @@
 // Consumer lag and blocked time in the result document.
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
 #include "tests/support/catch.hpp"

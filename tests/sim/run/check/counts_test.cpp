@@ -1,5 +1,5 @@
 // Every sent record is in one final class, and the fingerprint notices a changed count.
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/run/metrics/outcome_fingerprint.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

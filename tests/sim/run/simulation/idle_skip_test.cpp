@@ -5,7 +5,7 @@
 #include <sstream>
 #include <string>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "tests/support/added_expectations.hpp"

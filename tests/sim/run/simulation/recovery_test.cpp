@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/present/files/stored_figures.hpp"

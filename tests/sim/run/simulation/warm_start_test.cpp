@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/metrics/metric_table.hpp"

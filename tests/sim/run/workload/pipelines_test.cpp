@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "core/base/invariant.hpp"
-#include "sim/commands/cli/command_line.hpp"
+#include "sim/cli/command_line.hpp"
 #include "sim/run/world/observer.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "core/protocol/topic_settings.hpp"
-#include "sim/commands/cli/command_line.hpp"
+#include "sim/cli/command_line.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
 #include "tests/support/catch.hpp"

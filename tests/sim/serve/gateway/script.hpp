@@ -1,7 +1,7 @@
 // A real application that sends one request at a time to broker 1.
 #pragma once
 
-#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/api/recorded_run.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

@@ -1,0 +1,49 @@
+// Reruns a scenario without its faults, and says how each one moves the symptom's metric.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/advice/reruns/remedy.hpp"
+
+namespace kafkasim::sim {
+
+using EntrySet = std::set<std::size_t>;  // indices into Scenario::timeline
+
+/// What the reruns show about one timeline entry.
+struct EntryEffect {
+  enum class Kind : std::uint8_t {
+    moves,         // the measure changes without it
+    moves_masked,  // it changes only if `others` are left out too, because they cause the problem as well
+    none,          // no rerun shows an effect
+    unknown        // a rerun did not finish
+  } kind = Kind::unknown;
+  std::size_t entry = 0;
+  EntrySet others{};
+  EntryTrial trial{};  // without the entry and `others`
+  EntryTrial alone{};  // without the entry
+};
+
+/// Runs a scenario without each of these sets of entries.
+using EntryReruns = std::function<std::vector<EntryTrial>(const std::vector<EntrySet>&)>;
+
+/// Returns the effect of each suspect. An entry that the finding blames, and that has no
+/// effect alone, is also left out together with each other suspect, and with all of them.
+std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t baseline,
+                                       const std::vector<std::size_t>& suspects, const EntryReruns& reruns);
+
+/// The outcome of all reruns that test a finding.
+struct Blame {
+  std::vector<std::string> needed;  // the entries without which the symptom counts as removed
+  std::vector<Message> statements;  // what the reruns show, as sentences
+  EntrySet without_effect{};        // the faults without which the problem differs by less than a tenth
+};
+
+/// The reruns with which test_blame() begins.
+std::vector<Rerun> first_blame_reruns(const Reruns& reruns, const Finding& finding);
+
+Blame test_blame(Reruns& reruns, const Finding& finding);
+
+}  // namespace kafkasim::sim

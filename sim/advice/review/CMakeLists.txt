@@ -1,0 +1,14 @@
+# Tries the standard faults on a design, judges the goals, and searches for changes that meet them.
+kafkasim_module(review
+  DEPENDS judge crash_points
+  SOURCES baseline.cpp commit_exceptions.cpp design.cpp fault_plan.cpp fix_candidates.cpp fix_search.cpp
+    goal_conditions.cpp peak_load.cpp record_flow.cpp record_harms.cpp review.cpp review_faults.cpp review_goals.cpp
+    reviewed_run.cpp row_runner.cpp steady_traffic.cpp target_choice.cpp work_observer.cpp zone_outage.cpp)
+
+# The playground has no files, so the standard faults are a part of the program.
+set(faults ${PROJECT_SOURCE_DIR}/scenarios/standard-faults.yml)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${faults})
+file(READ ${faults} faults_text)
+file(CONFIGURE OUTPUT standard_faults.cpp @ONLY CONTENT
+  "namespace kafkasim::sim {\nconst char* standard_faults_text() { return R\"yaml(@faults_text@)yaml\"; }\n}\n")
+kafkasim_files_alone(review ${CMAKE_CURRENT_BINARY_DIR}/standard_faults.cpp)

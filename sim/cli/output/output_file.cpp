@@ -1,0 +1,34 @@
+#include "sim/cli/output/output_file.hpp"
+
+#include <system_error>
+#include <utility>
+
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/output_error.hpp"
+
+namespace kafkasim::sim {
+
+OutputFile::OutputFile(std::filesystem::path file, const char* option, Recognizer recognizer, std::size_t first_bytes)
+    : file_{std::move(file)}, option_{option}, recognizer_{recognizer}, first_bytes_{first_bytes} {
+  check();
+}
+
+void OutputFile::check() const {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  if (fs::is_directory(file_, error))
+    throw OutputError{file_.string() + ": is a directory; " + option_ + " needs a file name"};
+  if (file_.has_parent_path() && !fs::is_directory(file_.parent_path(), error))
+    throw OutputError{file_.parent_path().string() + ": there is no such directory"};
+  // A pipe, a device or an empty file has no content to lose.
+  const bool has_content = fs::is_regular_file(file_, error) && fs::file_size(file_, error) > 0;
+  require_replaceable(file_, has_content ? recognizer_(read_first_bytes(file_, first_bytes_)) : FileAuthor::unknown,
+                      option_);
+}
+
+void OutputFile::write(std::string_view content) const {
+  check();
+  replace_file(file_, content);
+}
+
+}  // namespace kafkasim::sim

@@ -1,4 +1,0 @@
-# The command `shrink`: it reduces a failing scenario to a small one that fails the same way.
-kafkasim_module(shrink
-  DEPENDS runner whatif
-  SOURCES failure.cpp pinning.cpp reductions.cpp shrinker.cpp shrunk_file.cpp)

@@ -1,0 +1,123 @@
+#include "sim/present/advice/fix_report.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "sim/advice/review/record_harms.hpp"
+#include "sim/common/util/strings.hpp"
+#include "sim/present/advice/review_cells.hpp"
+#include "sim/run/figures/figure_comparison.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::int64_t highest_amount(const std::vector<ReviewedRun>& runs, Figure figure) {
+  std::int64_t highest = 0;
+  for (const ReviewedRun& run : runs)
+    if (const FigureValue* value = highest_value(run.outcome.figures, figure))
+      highest = std::max(highest, value->amount);
+  return highest;
+}
+
+// Such as "recovery time 71 s -> 21 s".
+std::string figure_step(Figure figure, std::int64_t from, std::int64_t to) {
+  return std::string{row_of(figure).label} + " " + amount_text(figure, from) + " -> " + amount_text(figure, to);
+}
+
+// The harms and the waits of the table that get clearly worse. Without a fault, the latencies are the waits.
+std::string costs_in_row(const ReviewFault& fault, const std::vector<ReviewedRun>& before,
+                         const std::vector<ReviewedRun>& after) {
+  const bool has_fault = fault.kind != ReviewFault::Kind::none;
+  std::vector<Figure> figures;
+  for (const ReviewedRun& run : after)
+    if (const ReviewedHarm* harm = worst_harm(run.harms))
+      if (!std::ranges::contains(figures, harm->value.figure)) figures.push_back(harm->value.figure);
+  if (has_fault)
+    figures.insert(figures.end(), {Figure::outage, Figure::pause, Figure::recovery});
+  else
+    figures.insert(figures.end(), {Figure::p99_latency, Figure::p99_time_to_processed});
+  std::vector<std::string> steps;
+  for (const Figure figure : figures) {
+    const FigureRow& row = row_of(figure);
+    const std::int64_t from = highest_amount(before, figure), to = highest_amount(after, figure);
+    const bool is_dash = has_fault && row.is_time() && Duration{to} < 1s;
+    if (!is_dash && is_clearly_worse(row.why.value_or(SymptomKind::lost), row.is_time(), from, to))
+      steps.push_back(figure_step(figure, from, to));
+  }
+  return joined(steps, "; ");
+}
+
+std::string fix_heading(const Review& after, const ReviewFix& fix) {
+  if (fix.changes.empty())
+    return fix.verdict == RowVerdict::failed   ? "No tested change meets a failed goal."
+           : fix.verdict != RowVerdict::passed ? "No goal fails, but the review has not tested everything."
+                                               : "No goal fails, so the design needs no change.";
+  const std::string subject = fix.changes.size() == 1 ? "This change meets " : "These changes meet ";
+  const std::string seeds = fmt::format("the seeds {} to {}", fix.seeds.first, fix.seeds.second);
+  if (fix.verdict == RowVerdict::failed) return subject + "only a part of the goals, with " + seeds + ":";
+  const std::vector<ReviewRow>& rows = after.designs.front().rows;
+  const auto faults = std::count_if(rows.begin() + 1, rows.end(),
+                                    [](const ReviewRow& row) { return row.verdict() == RowVerdict::passed; });
+  return fmt::format("{}all goals in {}{}, with {}:", subject,
+                     fix.verdict == RowVerdict::passed && faults > 1 ? "all " : "",
+                     counted_faults(static_cast<std::size_t>(faults)), seeds);
+}
+
+}  // namespace
+
+std::vector<std::pair<const char*, std::vector<std::string>>> ReviewFix::sections() const {
+  const auto texts = [](const std::vector<Note>& notes) {
+    std::vector<std::string> lines;
+    lines.reserve(notes.size());
+    for (const Note& note : notes) lines.push_back(note.text);
+    return lines;
+  };
+  return {{"Costs", texts(costs)},
+          {"Goals that still fail", texts(unmet)},
+          {"Not tested with the changes", not_tested},
+          {"Limits of the search", remarks}};
+}
+
+std::string effect_of_change(const Design& design, std::size_t fault, std::size_t goal, const ReviewedRun& without,
+                             const ReviewedRun& with) {
+  const std::string start = design.faults[fault].label + ": ";
+  const ReviewGoal& failed = design.goals[goal];
+  if (without.outcome.failures.empty())
+    return start + "without it, " + without.plan.untested + without.plan.not_applicable;
+  const FigureValue* figure = judged_figure(failed, without.outcome.figures, without.harms);
+  if (figure == nullptr || (failed.is_about_recovery() && design.faults[fault].kind == ReviewFault::Kind::none))
+    return start + "the goal \"" + failed.label + "\" fails without it";
+  if (!failed.is_about_recovery())
+    return start + grouped(figure->amount) + " " + std::string{row_of(figure->figure).word} + " -> 0";
+  const Figure time = design.faults[fault].has_steps() ? Figure::step_recovery : Figure::recovery;
+  return start + figure_step(time, highest_amount({without}, time), highest_amount({with}, time));
+}
+
+void judge_fix(const Review& before, Review& after, ReviewFix& fix) {
+  const DesignReview& original = before.designs.front();
+  DesignReview& changed = after.designs.front();
+  const Design& design = changed.design;
+  changed.fill_rows(fix.seeds);
+  fix.verdict = after.verdict();
+  fix.heading = fix_heading(after, fix);
+  for (std::size_t goal = 0; goal < design.goals.size(); ++goal) {
+    const GoalRow row = changed.goal_row(goal);
+    for (std::size_t fault = 0; fault < row.cells.size(); ++fault)
+      if (const GoalCell& cell = row.cells[fault]; cell.failed_seeds > 0)
+        fix.unmet.push_back({design.faults[fault].name, design.goals[goal].name,
+                             fmt::format("{} (fault {}, seed {}): {}", row.label, design.faults[fault].name, cell.seed,
+                                         cell.measured)});
+  }
+  if (fix.changes.empty()) return;
+  fix.not_tested = omission_notes(after, RowVerdict::not_tested);
+  for (std::size_t fault = 0; fault < design.faults.size(); ++fault) {
+    const std::vector<ReviewedRun>& earlier = original.rows[fault].runs;
+    std::vector<ReviewedRun> same_seeds = changed.rows[fault].runs;
+    same_seeds.resize(std::min(same_seeds.size(), earlier.size()));
+    if (const std::string text = costs_in_row(design.faults[fault], earlier, same_seeds); !text.empty())
+      fix.costs.push_back({design.faults[fault].name, "", design.faults[fault].label + ": " + text});
+  }
+}
+
+}  // namespace kafkasim::sim
