@@ -114,7 +114,8 @@ void pass_to_producer(World& world, ProducerDriver& driver, HandOver&& records) 
       continue;
     }
     if (spec.partition.kind == PartitionChoice::Kind::table) apply_partition_table(spec, driver, records, to);
-    world.history.handed_over(driver.host, to.topic, run, world.now());
+    const RecordRun called = world.registry ? world.history.late_sends(driver.host).with_call_time(run) : run;
+    world.history.handed_over(driver.host, to.topic, called, world.now());
     if (spec.resend_after) await_result(world, driver, records);
     const std::int32_t taken = call_send(world, driver, run, to.topic, to.choice, to.more);
     INVARIANT(taken > 0, "send() takes at least the record it blocks on");

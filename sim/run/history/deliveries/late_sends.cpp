@@ -44,6 +44,14 @@ void LateSends::add_serializer_wait(std::int64_t index, Instant called, Instant 
   serializer_waits_[index] = {called, serialized};
 }
 
+RecordRun LateSends::with_call_time(RecordRun run) const {
+  const auto wait = serializer_waits_.find(run.first);
+  if (wait == serializer_waits_.end()) return run;
+  if (const auto [called, serialized] = wait->second; run.handed_over <= serialized + kTolerance)
+    run.handed_over = called;
+  return run;
+}
+
 void LateSends::restore_call_times(RecordRuns& runs) const {
   if (serializer_waits_.empty()) return;
   RecordRuns restored;

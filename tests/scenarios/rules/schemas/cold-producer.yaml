@@ -14,3 +14,4 @@ expect:
   - frozen: ["exceptions(p, TimeoutException) == 1", "blocked(p, max) between 239s and 248s"]
   - isolated: exceptions(p, TimeoutException) == 1
   - short-freeze: ["acked(p) == 1", "blocked(p, max) between 19s and 21s", "latency(p, max) between 20s and 21s"]
+  - short-freeze: ["gap(p) between 20s and 21s", "partition_gap(p) between 20s and 21s"]
