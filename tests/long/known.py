@@ -6,23 +6,16 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 FILE = pathlib.Path(__file__).resolve().parents[1] / "known_failures.txt"
-CEILING = r"\d+(?:\.\d+)?[s%]?"
 # A name can contain the separator, as an expectation with `any` does. A reason cannot.
-LINE = re.compile(rf"(\S+)(?: --seed (\d+))?(?: --rows (\d+))?(?: --max ({CEILING}(?:,{CEILING})*))?"
-                  r" \| (\S.*) \| ([^|\s][^|]*)")
+LINE = re.compile(r"(\S+)(?: --seed (\d+))? \| (\S.*) \| [^|\s][^|]*")
 # These tests read the list themselves. All other entries belong to a check of tests/soak.
-TESTS = ("recordings/older", "recordings/short", "recordings/quiet", "recordings/outcomes", "recordings/stalls",
-         "recordings/overlapping", "experiments", "kafka-python")
+TESTS = ("kafka-python",)
 
 
 class Entry(NamedTuple):
     check: str
     name: str
     seed: int | None = None  # a seed of tests/soak that reproduces the failure
-    # Only the checks `recordings/*` have the other fields.
-    rows: int = 1
-    ceilings: tuple[tuple[str, float], ...] = ()  # the unit and the largest accepted distance
-    reason: str = ""
 
 
 def read(file: pathlib.Path = FILE) -> list[Entry]:
@@ -32,17 +25,11 @@ def read(file: pathlib.Path = FILE) -> list[Entry]:
         if not line.strip() or line.startswith("#"):
             continue
         if not (found := LINE.fullmatch(line)):
-            raise ValueError(f"{file}:{number}: expected CHECK [--seed N] [--rows N] [--max CEILING] | NAME | REASON")
-        check, seed, rows, maxima, name, reason = found.groups()
+            raise ValueError(f"{file}:{number}: expected CHECK [--seed N] | NAME | REASON")
+        check, seed, name = found.groups()
         if (check, name) in entries:
             raise ValueError(f"{file}:{number}: this failure is already listed")
-        entry = Entry(check, name, int(seed) if seed else None)
-        if check.startswith("recordings/"):
-            ceilings = tuple((unit, float(value)) for value, unit in re.findall(r"([\d.]+)([s%]?)", maxima or ""))
-            entry = entry._replace(rows=int(rows or 1), ceilings=ceilings, reason=reason)
-        elif rows or maxima:
-            raise ValueError(f"{file}:{number}: only the checks recordings/* have --rows and --max")
-        entries[check, name] = entry
+        entries[check, name] = Entry(check, name, int(seed) if seed else None)
     return list(entries.values())
 
 

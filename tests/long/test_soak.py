@@ -130,7 +130,7 @@ def test_the_list_has_names_and_seeds(tmp_path: pathlib.Path) -> None:
 
 
 @pytest.mark.parametrize("text", ["a | x", "a | x | ", "a 7 | x | reason", "a | x | one\na --seed 1 | x | two",
-                                  "a --max 1 | x | reason", "recordings/quiet --max 1ms | x | reason"])
+                                  "a --other 1 | x | reason"])
 def test_a_malformed_list_is_refused(tmp_path: pathlib.Path, text: str) -> None:
     (tmp_path / "list").write_text(text)
     with pytest.raises(ValueError):

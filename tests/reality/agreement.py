@@ -1,16 +1,16 @@
 #!/usr/bin/env python3
-"""Compares the tables of recordings with the known failures, and writes their scores into the docs."""
+"""Compares the tables of recordings with their tolerances, and writes their scores into the docs."""
 import csv
 import pathlib
 import sys
 import textwrap
 
-import ceilings
 import outcomes
 import overlap
 import pages
-from ceilings import Difference, known
+import tolerances
 from pages import Row, ends
+from tolerances import Difference
 
 # The brokers' logs show this time on the recording machine, where all processes are new and share two cores.
 HOST = "cluster.host.replica.first=5ms..15ms"
@@ -29,7 +29,7 @@ def is_stall(row: Row) -> bool:
 
 
 def differences(older: list[Row], quiet: list[Row], generated: list[Row]) -> dict[str, list[Difference]]:
-    """The rows that each check of the known failures must list."""
+    """The rows that need a tolerance, for each check."""
     lines = csv.DictReader(pathlib.Path(__file__).with_name("recorded.csv").read_text().splitlines(), delimiter=";")
     measures = {f"{line['experiment']}, {line['figure']}": line["measure"] for line in lines}
 
@@ -39,7 +39,7 @@ def differences(older: list[Row], quiet: list[Row], generated: list[Row]) -> dic
     def of_outcome(row: Row) -> Difference:
         return Difference(row.name, float(100 * outcomes.distance(row)), "%")
 
-    named = known.names("recordings/quiet")
+    named = tolerances.names("quiet")
     stalls = [row for row in quiet if row.differs and is_stall(row) and row.name not in named]
     kinds = {"outcome": of_outcome, "range": of_value}
     return {
@@ -55,12 +55,12 @@ def differences(older: list[Row], quiet: list[Row], generated: list[Row]) -> dic
 
 
 def problems(rewrite: bool) -> list[str]:
-    """Compares the rows that differ with the known failures, and with the sentences of the pages."""
+    """Compares the rows that differ with their tolerances, and with the sentences of the pages."""
     older, quiet, generated = ([row for row in pages.rows_of(page) if not row.compares_zeros()]
                                for page in (pages.OLDER, pages.QUIET, overlap.VALUES))
     found = differences(older, quiet, generated)
-    wrong = [problem for check, rows in found.items()
-             for problem in ceilings.problems(f"recordings/{check}", rows, known.read())]
+    listed = tolerances.read()
+    wrong = [problem for check, rows in found.items() for problem in tolerances.problems(check, rows, listed)]
     judged = [outcomes.agrees(row) for row in quiet if outcomes.is_outcome(row.metric)]
     text = (f"In recordings of {len({row.experiment for row in quiet})} scenarios and variants, most of them on a "
             f"quiet machine, {sum(judged)} of {len(judged)} outcomes and {sum(not row.differs for row in quiet)} of "

@@ -6,13 +6,15 @@ import tempfile
 import unittest
 
 import agreement
-import ceilings
 import compare
 import lessons
 import outcomes
 import overlap
 import pages
-from ceilings import Difference, known
+import tolerances
+from tolerances import Difference
+
+OWN, EXPERIMENT = "tests/x.tolerances.toml", "scenarios/reality/a.01.tolerances.toml"
 
 
 def row(metric: str, real: str, seeds: list[float | None], experiment: str = "x") -> pages.Row:
@@ -21,11 +23,23 @@ def row(metric: str, real: str, seeds: list[float | None], experiment: str = "x"
     return pages.Row(*(cell.strip() for cell in figure.row().split("|")[1:-1]))
 
 
-def problems(listed: str, *differences: tuple) -> list[str]:
+def read(files: dict[str, str]) -> list[tolerances.Tolerance]:
+    """Reads a tree that has these files, and the scenarios tests/x.yaml and scenarios/reality/a.01.yaml."""
     with tempfile.TemporaryDirectory() as folder:
-        file = pathlib.Path(folder, "list")
-        file.write_text(listed)
-        return ceilings.problems("recordings/x", [Difference(*one) for one in differences], known.read(file))
+        for name, text in {"tests/x.yaml": "", "scenarios/reality/a.01.yaml": "", **files}.items():
+            file = pathlib.Path(folder, name)
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text(text)
+        return tolerances.read(pathlib.Path(folder))
+
+
+def table(metric: str, *lines: str, check: str = "quiet") -> str:
+    return "\n".join([f"[[{check}]]", f'metric = "{metric}"', *lines, 'reason = "reason"', ""])
+
+
+def problems(listed: str, *differences: tuple[str, float, str]) -> list[str]:
+    rows = [Difference(f"tests/x.yaml, {metric}", distance, unit) for metric, distance, unit in differences]
+    return tolerances.problems("quiet", rows, read({OWN: listed}))
 
 
 class Scoring(unittest.TestCase):
@@ -70,15 +84,21 @@ class Listing(unittest.TestCase):
         self.assertEqual([row("acked(p)", real, [10, 20]).distance for real in ("15", "3 21", "9 28")], [0, 7, 8])
 
     def test_a_listed_row_must_occur_within_its_ceiling(self) -> None:
-        listed = "recordings/x --max 0.3s | a | reason"
+        listed = table("a", "max_seconds = 0.3")
         self.assertFalse(problems(listed, ("a", 0.1 + 0.2, "s")))
         self.assertTrue(problems(listed, ("a", 0.301, "s")))
         self.assertTrue(problems(listed, ("a", 0.1, "")))
         self.assertTrue(problems(listed))
-        self.assertTrue(problems("recordings/x | a | reason", ("a", 0.1, "s")))
+        self.assertTrue(problems("", ("a", 0.1, "s")))
+
+    def test_a_tolerance_covers_only_its_scenario_variant_and_check(self) -> None:
+        listed = read({OWN: table("*", 'variant = "v"', "max_count = 1")})
+        for check, experiment, count in [("quiet", "tests/x.yaml v", 0), ("quiet", "tests/x.yaml", 2),
+                                         ("quiet", "tests/y.yaml v", 2), ("outcomes", "tests/x.yaml v", 1)]:
+            self.assertEqual(len(tolerances.problems(check, [Difference(f"{experiment}, a", 1, "")], listed)), count)
 
     def test_a_pattern_covers_an_exact_number_of_rows(self) -> None:
-        listed = "recordings/x --rows 2 --max 50,1s | a* | reason\nrecordings/x --max 9s | a1 | reason"
+        listed = table("a*", "rows = 2", "max_count = 50", "max_seconds = 1") + table("a1", "max_seconds = 9")
         rows = [("a1", 9, "s"), ("a2", 50, ""), ("a3", 1, "s"), ("a4", 1, "s")]
         self.assertEqual([len(problems(listed, *rows[:count])) for count in (2, 3, 4)], [1, 0, 1])
         self.assertTrue(problems(listed, *rows[:2], ("a3", 2, "s")))
@@ -87,15 +107,47 @@ class Listing(unittest.TestCase):
         failure = "a, seed 10: expected x < 1, got 2"
         cases = [([failure], ["a"], 20, 0), ([], ["a"], 20, 1), ([], ["a"], 2, 0), ([], ["b"], 20, 0),
                  (["a, seed 10: expected x < 1, got 3"], ["a"], 20, 2),
-                 ([failure, "a, seed 11: expected x < 1, got 2"], ["a"], 20, 1)]
+                 ([failure, "a, seed 11: expected x < 1, got 2"], ["a"], 20, 1),
+                 ([failure, "a: kafkasim exited with status 2"], ["a"], 20, 1)]
         for failures, experiments, last_seed, count in cases:
             self.assertEqual(len(compare.unlisted(failures, {failure}, experiments, last_seed)), count, failures)
 
-    def test_the_printed_lines_are_accepted(self) -> None:
-        rows = [("a", 1201, ""), ("b1", 0.0511, "s", "b*"), ("b2", 100, "%", "b*")]
-        lines = [problem.split(": ", 1)[1] for problem in problems("", *rows)]
-        self.assertEqual([line.split(" | ")[0].split()[-1] for line in lines], ["1300", "100%,0.052s"])
-        self.assertFalse(problems("\n".join(lines), *rows))
+    def test_the_printed_tables_are_accepted_in_the_printed_files(self) -> None:
+        own = "tests/x.yaml v, "
+        rows = [Difference(own + "a", 1201, ""), Difference(own + "b1", 0.0511, "s", own + "b*"),
+                Difference(own + "b2", 100, "%", own + "b*")]
+        found = {"quiet": rows, "older": [Difference("a.01, acks=1, 5 s: lost", 2, "")],
+                 "stalls": [Difference(own + "gap(p)", 0.3, "s", "*")]}
+        failure = "a.01, seed 10: expected gap(p) < 1s, got 2 s"
+        printed = [problem for check, rows in found.items() for problem in tolerances.problems(check, rows, [])]
+        files: dict[str, str] = {}
+        for problem in printed + compare.unlisted([failure], set(), ["a.01"], 20):
+            file, text = problem.removeprefix("not in ").split(":\n")
+            files[file] = files.get(file, "") + text
+        listed = read(files)
+        self.assertEqual([dict(one.ceilings) for one in listed if one.check == "quiet"],
+                         [{"": 1300}, {"%": 100, "s": 0.052}])
+        self.assertEqual([one.name for one in listed if one.check == "expectations"], [failure])
+        self.assertFalse([problem for check in found for problem in tolerances.problems(check, found[check], listed)])
+
+    def test_a_long_reason_is_wrapped_without_a_change(self) -> None:
+        tolerance = tolerances.Tolerance("quiet", "tests/x.yaml, a", 'A "long" reason.' * 30, 1, (("s", 1),))
+        text = tolerances.toml(tolerance)
+        self.assertLessEqual(max(map(len, text.splitlines())), 120)
+        self.assertEqual(read({OWN: text}), [tolerance])
+
+    def test_a_malformed_file_is_rejected_with_its_name(self) -> None:
+        valid = table("a", "max_count = 1")
+        failure = '[[expectations]]\nseed = {}\nexpected = "x < 1"\ngot = "2"\nreason = "reason"'
+        cases = [(OWN, text) for text in (
+            "[[quiet", "quiet = 1", "quiet = [1]", valid + valid, valid + "max = 1", valid + "rows = 0", table("a"),
+            table("a", 'max_seconds = "1s"'), table("a", "max_count = nan"), table("a", "max_count = inf"),
+            valid.replace('"reason"', '""'), failure.format(1),
+            *(table("a", "max_count = 1", check=check) for check in ("other", "older", "stalls")))]
+        cases += [("tests/y.tolerances.toml", valid), (str(tolerances.STALLS), valid), (EXPERIMENT, failure.format(21))]
+        for file, text in cases:
+            with self.subTest(text), self.assertRaisesRegex(ValueError, f"^{file}: "):
+                read({file: text})
 
 
 if __name__ == "__main__":

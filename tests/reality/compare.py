@@ -3,12 +3,12 @@
 
   compare.py            Runs every scenario with seeds 1 to 20 and rewrites the table in scenarios/reality/README.md,
                         and the counts in the docs. Fails if an expectation fails for any of these seeds, unless
-                        tests/known_failures.txt lists that seed and value.
+                        NAME.tolerances.toml lists that seed and value.
                         The rows of the experiments in more-seeds.txt are for seeds 1 to 200.
   compare.py --check    Runs seeds 1 and 2. Also fails if a metric is outside its simulated range in that table.
   compare.py NAME...    Runs only these experiments and prints their rows. --check also accepts names.
 
-The first two also fail if tests/known_failures.txt does not list exactly the metrics that differ, or if a page has
+The first two also fail if the tolerances do not list exactly the metrics that differ, or if a page has
 other counts. To measure a metric, the script adds it to the expectations of a temporary copy of the scenario.
 """
 import argparse
@@ -23,9 +23,9 @@ import sys
 import tempfile
 
 import agreement
-import ceilings
 import outcomes
 import pages
+import tolerances
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FILES = ROOT / "scenarios" / "reality"
@@ -112,7 +112,9 @@ def unlisted(failures: list[str], listed: set[str], experiments: list[str], last
     """Returns the failures of run() that are not listed, and the listed ones that these runs did not have."""
     runs = tuple(f"{experiment}, seed {seed}:" for experiment in experiments for seed in range(1, last_seed + 1))
     expected = {name for name in listed if name.startswith(runs)}
-    return ceilings.known.differences("experiments", set(failures), listed, expected)
+    return [*(tolerances.missing(tolerances.Tolerance("expectations", name, "Cause unknown."))
+              if name.startswith(runs) else name for name in sorted(set(failures) - listed)),
+            *(tolerances.unused("expectations", name) for name in sorted(expected - set(failures)))]
 
 
 def outside_of_page(figures, page=PAGE):
@@ -158,7 +160,7 @@ def main():
     for experiment in experiments:
         failures += run(options, experiment, [figure for figure in figures if figure.experiment == experiment],
                         seeds if options.check else agreement.seeds_of(experiment))
-    wrong = unlisted(failures, ceilings.known.names("experiments"), experiments, last_seed)
+    wrong = unlisted(failures, tolerances.names("expectations"), experiments, last_seed)
 
     if options.check:
         wrong += outside_of_page(figures)

@@ -5,8 +5,8 @@
                         Those in more-seeds.txt run with seeds 1 to 200.
   lessons.py --check    Runs seeds 1 and 2, and fails if a metric is outside its simulated range in the tables.
 
-With FILE..., as lessons.csv names them, both run only these. Both fail if tests/known_failures.txt does not list
-exactly the metrics that differ, or if one exceeds its ceiling.
+With FILE..., as lessons.csv names them, both run only these. Both fail if the tolerances do not list exactly the
+metrics that differ, or if one exceeds its ceiling.
 """
 import argparse
 import csv
