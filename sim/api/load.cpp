@@ -1,7 +1,6 @@
 #include "sim/api/load.hpp"
 
 #include <algorithm>
-#include <ostream>
 #include <string_view>
 #include <tuple>
 
@@ -59,7 +58,7 @@ void add_condition_errors(Loaded& loaded) {
 }
 
 TrialLoad trial_load(const WrittenScenario& changed, LoadOptions options) {
-  options.sets = changed.sets;
+  options.overrides.changes = changed.changes;
   Loaded loaded = load_scenario(changed.file, changed.text, options);
   add_condition_errors(loaded);
   std::size_t size = 0;
@@ -72,8 +71,8 @@ TrialLoad trial_load(const WrittenScenario& changed, LoadOptions options) {
 
 }  // namespace
 
-std::string first_error(const std::string& file, const std::string& text, const std::vector<std::string>& sets) {
-  for (const Diagnostic& finding : trial_load({file, text, sets}, {}).diagnostics)
+std::string first_error(const std::string& file, const std::string& text, const std::vector<Change>& changes) {
+  for (const Diagnostic& finding : trial_load({file, text, changes}, {}).diagnostics)
     if (finding.severity == Diagnostic::Severity::error) return printable(finding.message);
   return "";
 }
@@ -86,7 +85,7 @@ void make_printable(std::vector<Diagnostic>& findings) {
   }
 }
 
-LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions& options) {
+LoadedFiles load_files(const std::vector<std::string>& files, const LoadOptions& options) {
   LoadedFiles all;
   for (const std::string& file : files) {
     Loaded loaded = load_any_scenario(file, options);
@@ -96,7 +95,7 @@ LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions&
     std::vector<Diagnostic> findings;
     add_distinct(std::move(loaded.diagnostics), findings);
     const auto load = [&](const WrittenScenario& changed) { return trial_load(changed, options); };
-    try_rewrites({file, loaded.text, options.sets}, load, findings);
+    try_rewrites({file, loaded.text, options.overrides.changes}, load, findings);
     add_distinct(std::move(findings), all.findings);
     all.texts.push_back(std::move(loaded.text));
     all.scenarios.emplace_back();
@@ -158,17 +157,6 @@ void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::st
     return std::none_of(wanted.begin(), wanted.end(),
                         [&](const auto& name) { return selects_variant(name, one->variant); });
   });
-}
-
-std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>& files, const LoadOptions& options,
-                                                 const Terminal& terminal, bool& failed,
-                                                 std::vector<std::string>* texts) {
-  LoadedFiles all = read_files(files, options);
-  if (!all.findings.empty())
-    terminal.err << render_within(all.findings, terminal.err_colours, static_cast<std::size_t>(terminal.err_columns));
-  failed = has_errors(all.findings);
-  if (texts != nullptr) *texts = std::move(all.texts);
-  return std::move(all.scenarios);
 }
 
 }  // namespace kafkasim::sim

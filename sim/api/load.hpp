@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "sim/present/terminal/terminal.hpp"
 #include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::sim {
@@ -17,15 +16,11 @@ struct LoadedFiles {
   std::vector<std::string> texts;                   // of the files, as they were read
   std::vector<Diagnostic> findings;                 // those in conditions included, fit to be shown
 };
-LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions& options);
-
-/// The same with all findings on standard error.
-std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>& files, const LoadOptions& options,
-                                                 const Terminal& terminal, bool& failed,
-                                                 std::vector<std::string>* texts = nullptr);
+/// Never throws for bad input, and prints nothing.
+LoadedFiles load_files(const std::vector<std::string>& files, const LoadOptions& options);
 
 /// The message of the first error in a scenario's text, or "".
-std::string first_error(const std::string& file, const std::string& text, const std::vector<std::string>& sets);
+std::string first_error(const std::string& file, const std::string& text, const std::vector<Change>& changes);
 
 /// Escapes the characters that a terminal would obey.
 void make_printable(std::vector<Diagnostic>& findings);

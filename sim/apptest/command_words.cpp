@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "sim/common/text/number_format.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim::apptest {
 namespace {

@@ -141,7 +141,7 @@ Node base_scenario(const TestOptions& options) {
   Node root = parsed("{ name: test, cluster: { brokers: 3, config: { min.insync.replicas: 2 } } }");
   ScenarioPtr scenario = std::make_shared<const Scenario>();
   if (!options.file.empty()) {
-    const LoadedFiles loaded = read_files({options.file}, {.sets = {}, .seed = {}, .served = true});
+    const LoadedFiles loaded = load_files({options.file}, {.served = true});
     INVARIANT(!loaded.scenarios.empty(), "the command has checked the file");
     scenario = loaded.scenarios.front().front();
     if (!scenario->timeline.empty())

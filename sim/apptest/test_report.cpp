@@ -9,8 +9,8 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/common/util/version.hpp"
-#include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim::apptest {
 namespace {

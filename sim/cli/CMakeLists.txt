@@ -8,9 +8,9 @@ kafkasim_module(cli
     learn/exercise_text.cpp learn/explain_command.cpp learn/learn_command.cpp learn/pager.cpp learn/playground.cpp
     learn/prompt.cpp learn/rehearsal.cpp list_command.cpp new_command.cpp output/output_file.cpp
     output/table_output.cpp page_output.cpp plot/picture_command.cpp plot/picture_file.cpp plot/plot_command.cpp
-    report_command.cpp review/review_command.cpp rules_command.cpp run_command.cpp run_output.cpp saved_run.cpp
-    serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp shrink_command.cpp start_date.cpp
-    state_command.cpp sweep_command.cpp temporary_result.cpp why_command.cpp)
+    report_command.cpp reported_load.cpp review/review_command.cpp rules_command.cpp run_command.cpp run_output.cpp
+    saved_run.cpp serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp shrink_command.cpp
+    start_date.cpp state_command.cpp sweep_command.cpp temporary_result.cpp why_command.cpp)
 
 # The program looks for scenarios and plot scripts relative to itself first, and then in these two folders.
 include(GNUInstallDirs)

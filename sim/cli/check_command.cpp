@@ -129,10 +129,9 @@ bool is_playable(const std::vector<ScenarioPtr>& variants, const std::string& te
 
 }  // namespace
 
-int check_command(const std::vector<std::string>& names, const std::vector<std::string>& sets,
-                  const Terminal& terminal) {
+int check_command(const std::vector<std::string>& names, const Overrides& overrides, const Terminal& terminal) {
   std::vector<SweepRequest> requests;
-  for (const std::string& name : names) requests.push_back({scenario_file(name), sets});
+  for (const std::string& name : names) requests.push_back({scenario_file(name), overrides.changes});
   const std::vector<SweepSource> sources = load_sweep_sources(requests, terminal);
   bool failed = sources.size() < requests.size();
   for (std::size_t i = 0; i < sources.size(); ++i) {
@@ -143,7 +142,7 @@ int check_command(const std::vector<std::string>& names, const std::vector<std::
       failed = true;
       continue;
     }
-    if (!needs_axes && has_review_key(text) && !check_review(requests[i].file, sets, terminal)) {
+    if (!needs_axes && has_review_key(text) && !check_review(requests[i].file, overrides, terminal)) {
       failed = true;
       continue;
     }
@@ -159,7 +158,7 @@ int check_command(const std::vector<std::string>& names, const std::vector<std::
       if (!grid) continue;
       terminal.err << invalid_cells_text(grid->definition, terminal);
     }
-    if (exercise && sets.empty())
+    if (exercise && overrides.empty())
       terminal.err << exercise_warning_lines(*exercise, variants);
     else if (!needs_axes)
       terminal.err << predicted_warning_lines(variants);

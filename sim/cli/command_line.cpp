@@ -18,7 +18,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -124,7 +124,7 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   if (app.got_subcommand("shrink")) return shrink_command(arguments.shrink, terminal);
   if (app.got_subcommand("sweep")) return sweep_command(arguments.sweep, terminal);
   if (app.got_subcommand("merge")) return merge_command(arguments.shard_files, arguments.sweep.output, terminal);
-  if (app.got_subcommand("check")) return check_command(arguments.check_files, arguments.check_sets, terminal);
+  if (app.got_subcommand("check")) return check_command(arguments.check_files, arguments.check_overrides, terminal);
   if (app.got_subcommand("list")) return list_command(arguments.words, arguments.all_hits, terminal);
   if (app.got_subcommand("metrics")) return metrics_command(arguments.words, terminal);
   if (app.got_subcommand("learn")) return learn_command(arguments.learn, terminal);

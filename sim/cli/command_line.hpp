@@ -14,6 +14,7 @@
 #include "sim/api/exit_code.hpp"
 #include "sim/present/terminal/terminal.hpp"
 #include "sim/record/recorder/file_choice.hpp"
+#include "sim/scenario/change/overrides.hpp"
 
 namespace kafkasim::sim {
 
@@ -25,14 +26,14 @@ struct Replay;
 struct RunOptions {
   std::vector<std::string> files;
   std::vector<std::string> variants;  // empty: all
-  std::vector<std::string> sets;
+  Overrides overrides;
   std::optional<std::uint64_t> seed;
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds;  // first and last
   std::size_t jobs = 0;                                          // threads for variants and seeds; 0 = all cores
   bool json = false;
   bool quiet = false;
   bool focus = false;
-  bool is_unchanged_rerun = false;  // all of `sets` and the seeds come from a result directory
+  bool is_unchanged_rerun = false;  // all overrides and the seeds come from a result directory
   bool keeps_partial = false;  // see RunWatch
   bool repeats_stops = false;  // the runs of a partial result end where they were stopped
   std::string stopped_result;  // then the result.json that has those times
@@ -75,7 +76,7 @@ struct WhyOptions {
   std::string subject;
   std::string of;       // producer or group; "" = who suffered most
   std::string variant;  // "" = the one that suffered most
-  std::vector<std::string> sets;
+  Overrides overrides;
   std::optional<std::uint64_t> seed;
   std::optional<std::size_t> seeds;  // further ones with which a change must help, too; none: the default
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range;  // where to look for them; none: after `seed`
@@ -90,7 +91,7 @@ struct ExploreOptions {
   std::string file;     // or a directory with a kept run
   std::string crash;    // pipeline whose work is interrupted
   std::string variant;  // "" = all
-  std::vector<std::string> sets;
+  Overrides overrides;
   std::optional<std::uint64_t> seed;
   std::size_t jobs = 0;  // 0 = all cores
   std::string out;       // directory for the scenarios; "" = none
@@ -106,7 +107,8 @@ struct SweepOutput {
 
 struct SweepOptions {
   std::string file;
-  std::vector<std::string> vary, baseline, sets, variants;
+  std::vector<std::string> vary, baseline, variants;
+  Overrides overrides;                                           // only changes
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds;  // first and last
   std::size_t jobs = 0;                                          // 0 = all cores
   std::optional<std::string> shard;                              // I/N
@@ -153,8 +155,7 @@ int explore_command(const ExploreOptions& options, const Terminal& terminal);
 int sweep_command(const SweepOptions& options, const Terminal& terminal);
 /// Combines the outputs of `sweep --shard`.
 int merge_command(const std::vector<std::string>& files, const SweepOutput& output, const Terminal& terminal);
-int check_command(const std::vector<std::string>& files, const std::vector<std::string>& sets,
-                  const Terminal& terminal);
+int check_command(const std::vector<std::string>& files, const Overrides& overrides, const Terminal& terminal);
 /// The lessons that are relevant to the words, or all lessons. Without `all`, a search shows only the best hits.
 int list_command(const std::vector<std::string>& words, bool all, const Terminal& terminal);
 /// The metrics whose name or description has all the words.
@@ -175,7 +176,8 @@ int new_command(const NewOptions& options, const Terminal& terminal);
 struct PlotOptions {
   std::string source;  // a result directory; with `output`, also a scenario
   std::string output;  // one picture; "" = all plots, into the directory
-  std::vector<std::string> plots, metrics, variants, clients, sets;
+  std::vector<std::string> plots, metrics, variants, clients;
+  Overrides overrides;
   std::optional<std::uint64_t> seed;
   std::string from, to, size, title, layout;
   bool focus = false;
@@ -186,7 +188,8 @@ int picture_command(const PlotOptions& given, const Terminal& terminal);
 struct ReportOptions {
   std::string source;  // a result directory or a scenario
   std::string output;  // "" = report.html
-  std::vector<std::string> variants, sets;
+  std::vector<std::string> variants;
+  Overrides overrides;
   std::optional<std::uint64_t> seed;
   bool focus = false;
   bool live = false;      // with the engine, so that its scenario can be changed and run there

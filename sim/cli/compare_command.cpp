@@ -16,9 +16,9 @@
 #include "sim/present/files/run_files.hpp"
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/stored/stored_run.hpp"
-#include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/record/trace/trace_compare.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

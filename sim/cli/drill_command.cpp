@@ -17,12 +17,13 @@
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/api/load.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/interrupt.hpp"
 #include "sim/cli/learn/prompt.hpp"
 #include "sim/cli/learn/rehearsal.hpp"
 #include "sim/cli/output/output_file.hpp"
+#include "sim/cli/reported_load.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -35,7 +36,7 @@
 #include "sim/present/terminal/anki_cards.hpp"
 #include "sim/present/terminal/drill_text.hpp"
 #include "sim/present/terminal/progress.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -105,7 +106,7 @@ class Drill {
 
  private:
   std::string state_note(const QuestionRef& question) const {
-    return progress_ ? std::string{" ("} + review_label(progress_->state_of(question.id())) + ")" : "";
+    return progress_ ? std::string{" ("} + repeat_label(progress_->state_of(question.id())) + ")" : "";
   }
 
   // Whether the next session continues by itself where this one stops.
@@ -196,7 +197,8 @@ class Drill {
     std::vector<std::string> files, texts;
     for (std::size_t i = 0; i < count; ++i) files.push_back(scenarios_[first + i].file);
     bool failed = false;
-    std::vector<std::vector<ScenarioPtr>> loaded = load_files(files, {{}, options_.seed}, terminal_, failed, &texts);
+    std::vector<std::vector<ScenarioPtr>> loaded =
+        load_and_report(files, {{}, options_.seed}, terminal_, failed, &texts);
     if (failed) return false;
     for (std::size_t i = 0; i < count; ++i) {
       DrillScenario& scenario = scenarios_[first + i];
@@ -301,7 +303,7 @@ class Drill {
     }
     terminal_.out << text_.follow_up_answer(*question, command);
     if (progress_ && question->right().size() == 1)
-      terminal_.out << text_.paragraph(progress_->next_review_text(ref.id()), 0, Colour::dim) << "\n";
+      terminal_.out << text_.paragraph(progress_->next_repeat_text(ref.id()), 0, Colour::dim) << "\n";
     return line && *line != "q";
   }
 
@@ -333,7 +335,7 @@ class Drill {
       RunWatch watch;
       watch.log_level = "off";
       watch.go_on = [](std::uint64_t, Instant) { return !interrupted(); };
-      runs[i] = run_recorded(question.variants[i], watch);
+      runs[i] = run_scenario(question.variants[i], watch);
     };
     tasks.done = [&](std::size_t i) {
       ++done;

@@ -11,6 +11,7 @@
 #include "sim/api/load.hpp"
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/interrupt.hpp"
+#include "sim/cli/reported_load.hpp"
 #include "sim/cli/saved_run.hpp"
 #include "sim/cli/serve/served_run.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -23,9 +24,9 @@
 #include "sim/present/files/file_protection.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/present/terminal/progress.hpp"
-#include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -96,7 +97,7 @@ class Explorer {
   std::vector<ScenarioPtr> load_variants(bool& failed) {
     RunOptions run;
     run.files = {scenario_file(options_.file)};
-    run.sets = options_.sets;
+    run.overrides = options_.overrides;
     run.seed = options_.seed;
     run = with_saved_run(std::move(run), terminal_);
     reject_journal(run, "explore");
@@ -105,9 +106,9 @@ class Explorer {
     if (!options_.variant.empty()) run.variants = {options_.variant};
     std::vector<std::string> texts;
     std::vector<std::vector<ScenarioPtr>> files =
-        load_files(run.files, {run.sets, run.seed, run.variants}, terminal_, failed, &texts);
+        load_and_report(run.files, {run.overrides, run.seed, run.variants}, terminal_, failed, &texts);
     if (failed) return {};
-    file_ = {run.files.front(), texts.front(), run.sets, "", 0, false};
+    file_ = {run.files.front(), texts.front(), run.overrides, "", 0, false};
     std::vector<ScenarioPtr> variants = std::move(files.front());
     const std::vector<std::string> known = workers_of(variants);
     for (const QueueGroupSpec& group : variants.front()->receivers)
@@ -153,8 +154,8 @@ class Explorer {
       texts.push_back(found.scenario_text(file, crash));
       if (!directory_) continue;
       names.push_back(file_name(found, names.size() + 1, found.harmful_count(), crash));
-      std::vector<std::string> no_sets;
-      std::vector<SavedFile> files = files_to_save(file_.path, texts.back(), no_sets);
+      Overrides none;
+      std::vector<SavedFile> files = files_to_save(file_.path, texts.back(), none);
       files.front().name = names.back();
       for (const SavedFile& kept : files) write(kept);
     }
@@ -186,7 +187,7 @@ class Explorer {
   }
 
   std::string run_arguments() const {
-    std::string words = set_options(options_.sets);
+    std::string words = override_options(options_.overrides);
     if (!options_.variant.empty()) words += " --variant " + shell_word(options_.variant);
     if (options_.seed) words += " --seed " + std::to_string(*options_.seed);
     return words;

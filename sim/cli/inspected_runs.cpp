@@ -15,7 +15,7 @@ namespace kafkasim::sim {
 std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const Terminal& terminal, bool repeats_stops) {
   RunOptions options;
   options.files = {scenario_file(arguments.file)};
-  options.sets = arguments.sets;
+  options.overrides = arguments.overrides;
   options.seed = arguments.seed;
   options.repeats_stops = repeats_stops;
   std::error_code error;

@@ -18,7 +18,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/course/lessons/installed_files.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 
@@ -82,8 +82,8 @@ int new_command(const NewOptions& options, const Terminal& terminal) {
       options.lesson.empty() ? shipped("scenarios") / "starter.txt" : shipped_file_named(options.lesson);
   fs::path target = options.output;
   if (target.empty()) target = options.lesson.empty() ? "scenario.yaml" : source.filename();
-  std::vector<std::string> no_sets;
-  const std::vector<SavedFile> files = files_to_save(source.string(), read_file(source), no_sets);
+  Overrides none;
+  const std::vector<SavedFile> files = files_to_save(source.string(), read_file(source), none);
   require_free_name(target);
   for (std::size_t i = 1; i < files.size(); ++i) require_free_name(target.parent_path() / files[i].name);
   // The scenario comes last, so that it never lacks one of its sample files.

@@ -20,8 +20,8 @@ OutputFile page_output(const std::filesystem::path& file, const char* option, co
 std::vector<PageSource> page_sources(const RunOptions& options, const std::vector<std::string>& texts) {
   std::vector<PageSource> sources;
   for (std::size_t i = 0; i < texts.size(); ++i) {
-    std::vector<std::string> sets = options.sets;
-    const std::vector<SavedFile> files = files_to_save(options.files[i], texts[i], sets);
+    Overrides overrides = options.overrides;
+    const std::vector<SavedFile> files = files_to_save(options.files[i], texts[i], overrides);
     sources.push_back({files.front().name, files.front().text});
   }
   return sources;

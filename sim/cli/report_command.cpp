@@ -9,6 +9,7 @@
 #include "sim/cli/interrupt.hpp"
 #include "sim/cli/learn/playground.hpp"
 #include "sim/cli/page_output.hpp"
+#include "sim/cli/reported_load.hpp"
 #include "sim/cli/saved_run.hpp"
 #include "sim/cli/serve/served_run.hpp"
 #include "sim/cli/temporary_result.hpp"
@@ -28,7 +29,7 @@
 #include "sim/present/page/page_file.hpp"
 #include "sim/present/stored/stored_run.hpp"
 #include "sim/present/stored/stored_scenario.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 #include "sim/web/server/http_server.hpp"
@@ -51,8 +52,8 @@ StoredRun open_for_page(const fs::path& folder, const std::string& directory) {
 
 // Adds the data files that a saved scenario reads. They are stored next to it.
 void add_data(const fs::path& directory, const std::string& name, const std::string& text, PageEngine& engine) {
-  std::vector<std::string> sets = engine.sets;
-  const std::vector<SavedFile> files = files_to_save((directory / name).string(), text, sets);
+  Overrides overrides = engine.overrides;
+  const std::vector<SavedFile> files = files_to_save((directory / name).string(), text, overrides);
   for (const SavedFile& file : files)
     if (!file.copy_of.empty()) engine.data.push_back({file.name, read_file(file.copy_of)});
 }
@@ -60,7 +61,8 @@ void add_data(const fs::path& directory, const std::string& name, const std::str
 // Adds the saved scenarios, and the command that repeats the runs.
 void add_sources(const fs::path& directory, const std::string& seed, PageContents& contents) {
   const JsonValue run = stored_command(directory);
-  if (contents.engine) contents.engine->sets = run["set"].strings();
+  const Overrides overrides = read_stored_overrides(run["set"].strings());
+  if (contents.engine) contents.engine->overrides = overrides;
   std::string words;
   for (const std::string& name : run["files"].strings()) {
     std::optional<StoredScenario> source = stored_scenario((directory / name).string());
@@ -71,7 +73,7 @@ void add_sources(const fs::path& directory, const std::string& seed, PageContent
     if (contents.engine) add_data(directory, name, contents.sources.back().text, *contents.engine);
   }
   if (!words.empty())
-    contents.command = "kafkasim run" + words + " --seed " + seed + set_options(run["set"].strings()) +
+    contents.command = "kafkasim run" + words + " --seed " + seed + override_options(overrides) +
                        variant_options(run["variants"].strings());
   if (!words.empty() && run["focus"].text() == "true") contents.command += " --focus";
   if (!run["journal"].string().empty()) contents.command = "kafkasim run DIR";
@@ -92,14 +94,14 @@ std::string remedies_of(const fs::path& directory, const std::string& run, const
     throw OutputError{directory.string() + ": does not contain its scenario, so no fixes can be tried"};
   WhatIfPlan plan;
   plan.file = (directory / chosen).string();
-  plan.sets = saved["set"].strings();
+  plan.overrides = read_stored_overrides(saved["set"].strings());
   plan.variant = data["variant"].string();
   const std::string seed = data["seed"].string();
   std::from_chars(seed.data(), seed.data() + seed.size(), plan.seed);
   plan.jobs = all_cores();
   bool failed = false;
   const std::vector<std::vector<ScenarioPtr>> files =
-      load_files({plan.file}, {plan.sets, plan.seed, {plan.variant}}, terminal, failed);
+      load_and_report({plan.file}, {plan.overrides, plan.seed, {plan.variant}}, terminal, failed);
   if (!failed)
     for (const ScenarioPtr& scenario : files.front())
       if (scenario->variant == plan.variant) return page_remedies(scenario, plan);
@@ -158,7 +160,7 @@ std::string report_html(const std::string& directory, const ReportOptions& optio
 }
 
 bool report_needs_run(const ReportOptions& options) {
-  return !fs::is_directory(options.source) || !options.variants.empty() || !options.sets.empty() || options.seed ||
+  return !fs::is_directory(options.source) || !options.variants.empty() || !options.overrides.empty() || options.seed ||
          options.focus;
 }
 
@@ -166,7 +168,7 @@ RunOptions report_run_options(const ReportOptions& options) {
   RunOptions run;
   run.files = {options.source};
   run.variants = options.variants;
-  run.sets = options.sets;
+  run.overrides = options.overrides;
   run.seed = options.seed;
   run.focus = options.focus;
   return run;
@@ -175,7 +177,7 @@ RunOptions report_run_options(const ReportOptions& options) {
 // With a variant or a setting, the user asks for a run of the scenario.
 bool opens_as_exercise(const std::string& file, const ReportOptions& options) {
   std::error_code error;
-  return options.sets.empty() && options.variants.empty() && fs::is_regular_file(file, error) &&
+  return options.overrides.empty() && options.variants.empty() && fs::is_regular_file(file, error) &&
          is_exercise(read_text_file(file).text.value_or(""));
 }
 

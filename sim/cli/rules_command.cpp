@@ -32,7 +32,7 @@ constexpr KindText kKindTexts[] = {
     {"not_modelled", "Not modelled: every release has the older behaviour in the simulator"},
 };
 
-struct Change {
+struct ReleaseDifference {
   Kind kind;
   Release release;
   std::string_view ticket;
@@ -44,7 +44,7 @@ struct Change {
   bool adds_setting = false;  // the release that changed the default also added the setting
 };
 
-constexpr Change kOtherChanges[] = {
+constexpr ReleaseDifference kOtherChanges[] = {
 #include "sim/cli/release_changes.inc"
 };
 
@@ -57,7 +57,7 @@ bool is_preview_setting(const KafkaSetting& row, Release release) {
   return of_consumer_protocol && release < Release{4, 0};
 }
 
-void add_new_settings(std::vector<Change>& changes, Release newer) {
+void add_new_settings(std::vector<ReleaseDifference>& changes, Release newer) {
   for (const KafkaSetting& setting : kafka_settings())
     if (const Release added = setting.details.added; setting.is_modelled() && !is_preview_setting(setting, newer))
       changes.push_back({Kind::new_setting, added, "", "", setting_in(added, setting).fallback, setting.name,
@@ -65,19 +65,20 @@ void add_new_settings(std::vector<Change>& changes, Release newer) {
 }
 
 /// Adds the changes of a setting's default. A new setting has the value `before` if it changed the behaviour.
-void add_default_changes(std::vector<Change>& changes, const KafkaSetting& setting, Release older, Release newer) {
+void add_default_changes(std::vector<ReleaseDifference>& changes, const KafkaSetting& setting, Release older,
+                         Release newer) {
   for (const OlderDefault& row : setting.older_defaults()) {
     const std::string_view before = setting_in(older, setting).fallback, after = setting_in(newer, setting).fallback;
     if (before == after) continue;
-    Change change{Kind::setting_default,
-                  row.changed,
-                  row.ticket,
-                  row.value,
-                  setting_in(row.changed, setting).fallback,
-                  setting.name,
-                  section_name(setting.section),
-                  setting.is_modelled(),
-                  setting.details.added == row.changed};
+    ReleaseDifference change{Kind::setting_default,
+                             row.changed,
+                             row.ticket,
+                             row.value,
+                             setting_in(row.changed, setting).fallback,
+                             setting.name,
+                             section_name(setting.section),
+                             setting.is_modelled(),
+                             setting.details.added == row.changed};
     if (setting.name == "enable.idempotence") {  // 3.0.0 and 3.1.0 ignore the new default
       change.before = before;
       change.after = after;
@@ -91,7 +92,7 @@ void add_default_changes(std::vector<Change>& changes, const KafkaSetting& setti
 }
 
 /// Adds the rules in which the releases differ. A bug-fix release can have a rule that the next series begins without.
-void add_rule_changes(std::vector<Change>& changes, Release older, Release newer) {
+void add_rule_changes(std::vector<ReleaseDifference>& changes, Release older, Release newer) {
   const Rules older_rules = rules_of(older), newer_rules = rules_of(newer);
   for (const NamedRule& rule : named_rules()) {
     const bool is_on = newer_rules.*rule.member;
@@ -110,20 +111,21 @@ std::string exact_name(Release release) {
 }
 
 /// The changes that `newer` has and `older` does not, ordered by kind and release.
-std::vector<Change> changes_between(Release older, Release newer) {
-  std::vector<Change> changes{std::begin(kOtherChanges), std::end(kOtherChanges)};
-  for (Change& change : changes) change.modelled = change.kind < Kind::not_modelled;
+std::vector<ReleaseDifference> changes_between(Release older, Release newer) {
+  std::vector<ReleaseDifference> changes{std::begin(kOtherChanges), std::end(kOtherChanges)};
+  for (ReleaseDifference& change : changes) change.modelled = change.kind < Kind::not_modelled;
   add_rule_changes(changes, older, newer);
   for (const KafkaSetting& setting : kafka_settings()) add_default_changes(changes, setting, older, newer);
   add_new_settings(changes, newer);
-  std::erase_if(changes, [&](const Change& change) { return change.release <= older || change.release > newer; });
-  stable_order(changes, [](const Change& a, const Change& b) {
+  std::erase_if(changes,
+                [&](const ReleaseDifference& change) { return change.release <= older || change.release > newer; });
+  stable_order(changes, [](const ReleaseDifference& a, const ReleaseDifference& b) {
     return a.kind != b.kind ? a.kind < b.kind : a.release < b.release;
   });
   return changes;
 }
 
-std::string changes_json(const std::vector<Change>& changes, Release older, Release newer) {
+std::string changes_json(const std::vector<ReleaseDifference>& changes, Release older, Release newer) {
   JsonWriter json;
   const auto optional_text = [&json](std::string_view key, std::string_view text) {
     text.empty() ? json.key(key).null() : json.key(key).string(text);
@@ -131,7 +133,7 @@ std::string changes_json(const std::vector<Change>& changes, Release older, Rele
   json.begin_object();
   json.fields({{"from", exact_name(older)}, {"to", exact_name(newer)}});
   json.key("changes").begin_array();
-  for (const Change& change : changes) {
+  for (const ReleaseDifference& change : changes) {
     json.begin_object();
     json.field("kind", kKindTexts[static_cast<std::size_t>(change.kind)].key);
     json.field("release", release_name(change.release));
@@ -154,7 +156,7 @@ std::string short_value(std::string_view value) {
   return with_all_replaced(value, "org.apache.kafka.clients.consumer.", "");
 }
 
-std::vector<std::string> paragraphs_of(const Change& change) {
+std::vector<std::string> paragraphs_of(const ReleaseDifference& change) {
   const std::string setting = std::string{change.section} + " " + std::string{change.name};
   if (change.kind == Kind::feature) return {std::string{change.after}};
   if (change.kind == Kind::new_setting) return {setting};
@@ -179,12 +181,12 @@ void print_heading(Release older, Release newer, const Terminal& terminal) {
   for (const std::string& line : wrap(note, static_cast<std::size_t>(terminal.columns))) terminal.out << line << "\n";
 }
 
-void print_changes(const std::vector<Change>& changes, const Terminal& terminal) {
+void print_changes(const std::vector<ReleaseDifference>& changes, const Terminal& terminal) {
   constexpr std::size_t kTicketColumn = 10, kTextColumn = 23;
   const Style style{terminal.out_colours};
   if (changes.empty()) terminal.out << "\nThe simulator knows of no difference.\n";
   for (std::size_t i = 0; i < changes.size(); ++i) {
-    const Change& change = changes[i];
+    const ReleaseDifference& change = changes[i];
     if (i == 0 || changes[i - 1].kind != change.kind)
       terminal.out << "\n" << style(Colour::bold, kKindTexts[static_cast<std::size_t>(change.kind)].heading) << "\n";
     std::string margin = "  " + release_name(change.release);
@@ -202,8 +204,8 @@ void print_changes(const std::vector<Change>& changes, const Terminal& terminal)
 /// Prints the changes of one KIP or ticket.
 int show_ticket(const RulesOptions& options, const Terminal& terminal) {
   constexpr Release kOldestRelease{0, 10, 0};
-  std::vector<Change> changes = changes_between(kOldestRelease, kNewestRelease);
-  std::erase_if(changes, [&](const Change& change) { return change.ticket != options.from; });
+  std::vector<ReleaseDifference> changes = changes_between(kOldestRelease, kNewestRelease);
+  std::erase_if(changes, [&](const ReleaseDifference& change) { return change.ticket != options.from; });
   if (changes.empty()) {
     terminal.err << "kafkasim: error: the simulator lists no change of " << printable_line(options.from)
                  << "; 'kafkasim rules 0.10.0 4.4' lists all changes\n";
@@ -230,7 +232,7 @@ int rules_command(const RulesOptions& options, const Terminal& terminal) {
     return exit_code::usage;
   }
   const Release older = std::min(*first, *second), newer = std::max(*first, *second);
-  const std::vector<Change> changes = changes_between(older, newer);
+  const std::vector<ReleaseDifference> changes = changes_between(older, newer);
   if (options.json) {
     terminal.out << changes_json(changes, older, newer) << "\n";
   } else {

@@ -8,10 +8,13 @@
 #include <sstream>
 
 #include "core/base/invariant.hpp"
+#include "sim/advice/symptoms/expectation_symptom.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
 #include "sim/advice/symptoms/symptom.hpp"
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/api/load.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/cli/cost_meter.hpp"
 #include "sim/cli/interrupt.hpp"
 #include "sim/cli/output/table_output.hpp"
@@ -26,15 +29,16 @@
 #include "sim/course/lessons/installed_files.hpp"
 #include "sim/present/advice/page_causes.hpp"
 #include "sim/present/advice/page_remedies.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/present/terminal/expectation_rows.hpp"
 #include "sim/present/terminal/progress.hpp"
-#include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/world/observers.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -135,8 +139,8 @@ class Runner {
     PageContents contents{std::move(pages_), page_sources(options_, texts), ""};
     std::string words;
     for (const PageSource& source : contents.sources) words += " " + shell_path(source.file);
-    contents.command = "kafkasim run" + words + " --seed " + std::to_string(first->seed) + set_options(options_.sets) +
-                       variant_words() + (options_.focus ? " --focus" : "");
+    contents.command = "kafkasim run" + words + " --seed " + std::to_string(first->seed) +
+                       override_options(options_.overrides) + variant_words() + (options_.focus ? " --focus" : "");
     page_->write(page_html(contents, first->name));
     if (runs_ > kMaxPageRuns) tell(say("run.report.truncated", {{"shown", kMaxPageRuns}, {"runs", runs_}}));
     if (prints_text() && !options_.quiet)
@@ -161,7 +165,7 @@ class Runner {
   std::string remedies(const ScenarioPtr& scenario) const {
     WhatIfPlan plan;
     plan.file = scenario->file;
-    plan.sets = options_.sets;
+    plan.overrides = options_.overrides;
     plan.variant = scenario->variant;
     plan.seed = scenario->seed;
     plan.jobs = all_cores();
@@ -205,15 +209,16 @@ class Runner {
     return std::nullopt;
   }
 
-  RunWatch watch(std::ostream& log, const std::string& folder) const {
-    RunWatch made;
-    made.log = &log;
-    made.log_level = options_.log;
+  RunWatch watch(std::ostream& log) const {
+    return {.log = &log, .log_level = options_.log, .go_on = [](std::uint64_t, Instant) { return !interrupted(); }};
+  }
+
+  RunDocuments documents(const std::string& folder) const {
+    RunDocuments made;
     if (output_) made.folder = output_->folder(folder);
     made.files = options_.recording;
     made.start_date = parse_start_date(options_.start_date).value_or(kDefaultStartDate);
     made.causes = page_causes;
-    made.go_on = [](std::uint64_t, Instant) { return !interrupted(); };
     return made;
   }
 
@@ -227,12 +232,13 @@ class Runner {
   }
 
   // A broken invariant says how to see it again.
-  std::optional<Result> recorded(const ScenarioPtr& scenario, const RunWatch& watch) const {
+  std::optional<Result> recorded(const ScenarioPtr& scenario, RunWatch watch, const RunDocuments& written) const {
+    if (written.is_wanted()) watch.output = &written;
     try {
-      return interrupted() ? std::nullopt : run_recorded(scenario, watch);
+      return interrupted() ? std::nullopt : run_scenario(scenario, watch);
     } catch (const InvariantViolation& broken) {
       throw InvariantViolation{std::string{broken.what()} + "\n  replay: " +
-                               replay_command(scenario->file, scenario->seed, options_.sets) + variant_words()};
+                               replay_command(scenario->file, scenario->seed, options_.overrides) + variant_words()};
     }
   }
 
@@ -245,7 +251,8 @@ class Runner {
   void run_variant(const ScenarioPtr& scenario, bool with_page, const std::function<bool()>& waiting,
                    Variant& run) const {
     const bool closely = watched_closely();
-    RunWatch watched = watch(closely ? terminal_.err : run.log, folder(scenario));
+    RunWatch watched = watch(closely ? terminal_.err : run.log);
+    RunDocuments written = documents(folder(scenario));
     ObserverList observers;
     if (options_.observer != nullptr) observers.add(*options_.observer);
     std::optional<CostMeter> cost;
@@ -258,11 +265,11 @@ class Runner {
       return waiting();
     };
     if (with_page) {
-      watched.page = &run.page.data;
-      watched.stored = &run.page.stored;
+      written.page = &run.page.data;
+      written.stored = &run.page.stored;
     }
     watched.story = !options_.quiet || output_ || with_page || table_->is_requested();
-    run.result = recorded(scenario, watched);
+    run.result = recorded(scenario, watched, written);
     if (run.result && cost) run.log << cost->text();
   }
 
@@ -274,7 +281,7 @@ class Runner {
   // The answer of a lesson describes the lesson as it is shipped, so a changed or failed run does not end with it.
   TextOptions summary_options(const Scenario& scenario, const std::vector<Result>& results) const {
     TextOptions text = text_options({});
-    text.lesson = !options_.all && !options_.focus && options_.sets.empty() && !scenario.question.empty() &&
+    text.lesson = !options_.all && !options_.focus && options_.overrides.empty() && !scenario.question.empty() &&
                   !scenario.about.empty() &&
                   std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); }) &&
                   is_shipped_scenario(scenario.file);
@@ -296,7 +303,7 @@ class Runner {
     if (std::any_of(results.begin(), results.end(), std::mem_fn(&Result::is_partial))) return {};
     if (options_.replay) return replay_suggestions(results);
     const bool holds = std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); });
-    std::string same = set_options(options_.sets);
+    std::string same = override_options(options_.overrides);
     if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
     const std::string file = shell_path(short_name(scenario.file));
     const std::string again = options_.all ? "run --seeds 1..20" : "run --all";
@@ -413,13 +420,14 @@ class Runner {
       auto scenario = std::make_shared<Scenario>(*scenarios[i / seeds]);
       scenario->seed = first + i % seeds;
       std::ostringstream log;
-      RunWatch watched = watch(log, folder(scenarios[i / seeds], scenario->seed));
+      RunWatch watched = watch(log);
+      const RunDocuments written = documents(folder(scenarios[i / seeds], scenario->seed));
       watched.story = options_.json || output_;
       watched.go_on = [&runs, i](std::uint64_t, Instant now) {
         runs[i].now = now;
         return !interrupted();
       };
-      std::optional<Result> result = recorded(scenario, watched);
+      std::optional<Result> result = recorded(scenario, watched, written);
       runs[i].log = log.str();
       if (!result) return;
       runs[i].result = std::make_unique<Result>(std::move(*result));
@@ -474,7 +482,7 @@ class Runner {
     terminal_.out << "\n" << seeds_ending(runs, seeds, text_options({}));
     for (const Result& result : runs) {
       if (result.holds()) continue;
-      const std::string command = replay_command(short_name(scenario.file), result.seed, options_.sets) +
+      const std::string command = replay_command(short_name(scenario.file), result.seed, options_.overrides) +
                                   variant_words() + (options_.focus ? " --focus" : "");
       terminal_.out << commands_text(
           {"run.next.replay-label"},

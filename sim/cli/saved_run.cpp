@@ -18,7 +18,7 @@
 #include "sim/common/util/version.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/present/stored/stored_scenario.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {
@@ -50,12 +50,12 @@ std::vector<JsonValue> saved_results(const fs::path& file) {
 
 SavedRun save_scenarios(const RunOptions& options, const std::vector<std::string>& texts, const fs::path& folder) {
   SavedRun saved;
-  saved.sets = options.sets;
+  saved.overrides = options.overrides;
   for (std::size_t i = 0; i < texts.size(); ++i) {
     // With several scenarios, each gets its own folder, because their file names may be equal.
     const fs::path subfolder = texts.size() > 1 ? fs::path{"scenario"} / std::to_string(i + 1) : fs::path{"scenario"};
-    std::vector<std::string> sets = options.sets;
-    const std::vector<SavedFile> files = files_to_save(options.files[i], texts[i], sets);
+    Overrides overrides = options.overrides;
+    const std::vector<SavedFile> files = files_to_save(options.files[i], texts[i], overrides);
     const std::optional<StoredScenario> stored = stored_scenario(options.files[i]);
     if (stored) saved.rules = stored->rules.text();
     if (stored && stored->is_converted) forget_input(options.files[i]);  // its new copy replaces it
@@ -67,7 +67,7 @@ SavedRun save_scenarios(const RunOptions& options, const std::vector<std::string
       if (!options.journal.empty()) forget_input(file.copy_of.empty() ? options.files[i] : file.copy_of);
     }
     saved.files.push_back((subfolder / files.front().name).string());
-    saved.sets = std::move(sets);
+    saved.overrides = std::move(overrides);
   }
   saved.has_journal = !options.journal.empty();
   if (std::error_code error;
@@ -85,7 +85,7 @@ void save_run(const RunOptions& options, const SavedRun& saved, const std::vecto
   json.begin_object();
   json.fields({{"format", kSavedRunFormat}, {"program", program_name()}});
   write_strings(json, "files", saved.files);
-  write_strings(json, "set", saved.sets);
+  write_strings(json, "set", stored_overrides(saved.overrides));
   if (!options.variants.empty()) write_strings(json, "variants", options.variants);
   if (options.seed) json.key("seed").raw(std::to_string(*options.seed));
   if (options.seeds) json.key("seeds").raw(fmt::format("[{}, {}]", options.seeds->first, options.seeds->second));
@@ -136,17 +136,17 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
   if (options.files.size() > 1)
     throw OutputError{from + ": a result directory cannot be rerun together with other files"};
   if (!document["journal"].string().empty()) options.journal = (fs::path{from} / kJournalFile).string();
-  if (!options.sets.empty()) reject_journal(options, "--set");
+  if (!options.overrides.empty()) reject_journal(options, "--set");
   if (options.seed || options.seeds) reject_journal(options, "another random seed");
   if (!options.variants.empty() && options.variants != document["variants"].strings())
     reject_journal(options, "--variant");
   if (options.remedies) reject_journal(options, "--what-if");
-  options.is_unchanged_rerun = options.sets.empty() && !options.seed && !options.seeds;
+  options.is_unchanged_rerun = options.overrides.empty() && !options.seed && !options.seeds;
   options.files.clear();
   for (const std::string& name : names) options.files.push_back((fs::path{from} / name).string());
-  std::vector<std::string> sets = document["set"].strings();
-  sets.append_range(options.sets);
-  options.sets = std::move(sets);
+  Overrides overrides = read_stored_overrides(document["set"].strings());
+  overrides.append(options.overrides);
+  options.overrides = std::move(overrides);
   take_seeds(document, options);
   options.focus = options.focus || document["focus"].text() == "true";
   if (options.start_date.empty()) options.start_date = document["start_date"].string();

@@ -13,7 +13,7 @@ namespace kafkasim::sim {
 struct SavedRun {
   std::vector<std::string> files;    // the saved scenarios, relative to the directory
   std::vector<std::string> written;  // the saved scenarios and their data files
-  std::vector<std::string> sets;     // the `--set` values, adapted to the saved files
+  Overrides overrides;               // adapted to the saved files
   std::string rules;                 // StoredScenario::rules as JSON, or ""
   bool has_journal = false;
 };

@@ -13,7 +13,7 @@
 #include "sim/common/util/parallel.hpp"
 #include "sim/experiments/shrink/shrinker.hpp"
 #include "sim/present/terminal/progress.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -61,7 +61,7 @@ int shrink_command(const ShrinkOptions& options, const Terminal& terminal) {
       const auto scenario = std::make_shared<Scenario>(*variant);
       scenario->seed += offset;
       scenario->focus.reset();  // the smaller file must fail in a whole run
-      const ShrinkPlan plan{scenario, input->text, input->options.sets, run.of, options.max_runs, jobs, {}};
+      const ShrinkPlan plan{scenario, input->text, input->options.overrides, run.of, options.max_runs, jobs, {}};
       try {
         if (const std::optional<ShrunkScenario> shrunk = shrink_with_progress(plan, terminal)) {
           print_shrunk(plan, *shrunk, terminal);
@@ -78,7 +78,7 @@ int shrink_command(const ShrinkOptions& options, const Terminal& terminal) {
   const std::string tried =
       further_seeds == 0 ? "seed " + std::to_string(first) : fmt::format("seeds {}..{}", first, first + further_seeds);
   const std::string command = "kafkasim run " + shell_path(run.file) + variant_options({run.variant}) +
-                              set_options(run.sets) + " --seeds 1..100";
+                              override_options(run.overrides) + " --seeds 1..100";
   throw OutputError{say(run.of.empty() ? "shrink.no-failure" : "shrink.of.passes",
                         {{"text", run.of}, {"seeds", tried}, {"command", command}})};
 }

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <ostream>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/inspected_runs.hpp"
 #include "sim/cli/interrupt.hpp"
@@ -53,7 +53,7 @@ int describe_group(const WhyOptions& options, const ScenarioPtr& scenario, Insta
 // The analysis needs the whole run. If that run stops at a limit, the state is still shown, without problems.
 std::vector<Problem> problems_at(const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   try {
-    const Result result = *run_recorded(scenario, RunWatch{});
+    const Result result = *run_scenario(scenario, RunWatch{});
     terminal.err << warning_lines(shown_warnings({&result, 1}));
     std::vector<Problem> problems;
     for (Problem problem : result.problems) {

@@ -21,7 +21,7 @@
 #include "sim/experiments/sweep/sweep_runs.hpp"
 #include "sim/experiments/sweep/sweep_text.hpp"
 #include "sim/experiments/sweep/text_table.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -122,8 +122,7 @@ int run_grid(const SweepGrid& grid, const SweepOutput& output, const std::string
   };
   if (store.size() > 0) terminal.err << "kafkasim: resuming: " << printable_line(stored_runs()) << "\n";
   try {
-    simulate_missing_runs(
-        grid, [](std::size_t) { return true; }, jobs, store, terminal);
+    simulate_missing_runs(grid, [](std::size_t) { return true; }, jobs, store, terminal);
   } catch (const RunStopped& stopped) {
     throw RunStopped{stopped.reason(), stopped.what() + std::string{*stopped.what() == '\0' ? "" : "\n  "} +
                                            (directory ? stored_runs() + "; repeat the command to resume"
@@ -142,7 +141,7 @@ void add_expectation(const std::string& selection, const std::vector<ScenarioPtr
   if (std::ranges::all_of(variants, has_expectation)) return;
   if (selection.empty())
     throw OutputError{"--boundary needs an expectation; add one to 'expect', or give it with --of"};
-  request.sets.push_back("expect=[" + json_string(request.expectation) + "]");
+  request.changes.push_back(Change::of_scenario("expect", "[" + json_string(request.expectation) + "]"));
 }
 
 }  // namespace
@@ -150,7 +149,7 @@ void add_expectation(const std::string& selection, const std::vector<ScenarioPtr
 int sweep_command(const SweepOptions& options, const Terminal& terminal) {
   const ShardId shard = options.shard ? read_shard_id(*options.shard) : ShardId{};
   SweepRequest request{scenario_file(options.file),
-                       options.sets,
+                       options.overrides.changes,
                        options.variants,
                        options.vary,
                        options.baseline,
@@ -168,12 +167,11 @@ int sweep_command(const SweepOptions& options, const Terminal& terminal) {
   const SweepDefinition& sweep = grid->definition;
   terminal.err << invalid_cells_text(sweep, terminal);
   const std::size_t jobs = options.jobs == 0 ? all_cores() : options.jobs;
-  const std::string scenario = shell_path(short_name(request.file)) + set_options(request.sets);
+  const std::string scenario = shell_path(short_name(request.file)) + set_options(request.changes);
   if (options.dry_run) return dry_run(*grid, options, shard, jobs, terminal);
   if (!options.shard) return run_grid(*grid, options.output, scenario, jobs, terminal);
   RunStore store{sweep};
-  simulate_missing_runs(
-      *grid, [&](std::size_t task) { return shard.contains(sweep, task); }, jobs, store, terminal);
+  simulate_missing_runs(*grid, [&](std::size_t task) { return shard.contains(sweep, task); }, jobs, store, terminal);
   write_shard(terminal.out, shard, grid->inputs, store);
   return exit_code::holds;  // a job scheduler would repeat a shard with any other status
 }
@@ -186,8 +184,8 @@ int merge_command(const std::vector<std::string>& files, const SweepOutput& outp
   terminal.err << invalid_cells_text(sweep, terminal);
   const std::filesystem::path copy{sweep.file};
   if (output.directory.empty())
-    return report_sweep(shards.store(), nullptr, output, shell_path(copy.filename().string()) + set_options(sweep.sets),
-                        terminal);
+    return report_sweep(shards.store(), nullptr, output,
+                        shell_path(copy.filename().string()) + set_options(sweep.changes), terminal);
   SweepDirectory directory{output.directory, sweep, shards.inputs()};
   SweepDirectory::visit_runs(output.directory, sweep, [&](const RunRecord& stored) {
     const std::size_t run = sweep.run_number(stored.cell, stored.seed);
@@ -197,7 +195,7 @@ int merge_command(const std::vector<std::string>& files, const SweepOutput& outp
   RunStore& store = directory.begin();
   shards.store().for_each([&](const RunRecord& record) { store.add(record); });
   return report_sweep(store, &directory, output,
-                      shell_path((output.directory / copy).string()) + set_options(sweep.sets), terminal);
+                      shell_path((output.directory / copy).string()) + set_options(sweep.changes), terminal);
 }
 
 }  // namespace kafkasim::sim

@@ -15,14 +15,14 @@ endif()
 
 kafkasim_unit(commands PCH world
   MODULES claims causes problems story terminal files page page_data plot edit api crash_points symptoms fixes reruns
-    why judge review advice_output explore shrink sweep sweepplot search exercise challenge lessons engine
+    why judge review documents advice_output explore shrink sweep sweepplot search exercise challenge lessons engine
     report_server state apptest cli web)
 kafkasim_unit(hot_run HOT PCH world MODULES ${run})
 kafkasim_unit(run PCH world MODULES ${run} ${record} wire gateway security server)
 kafkasim_unit(hot_core HOT ${core_header} MODULES ${core})
 kafkasim_unit(hot_record HOT PCH world MODULES util text literals yaml ${record} causes wire reruns search)
 kafkasim_unit(scenario PCH world
-  MODULES util text model literals schema yaml sections verbs reader rewrites expression import stored)
+  MODULES util text model literals schema yaml change sections verbs reader rewrites expression import stored)
 kafkasim_unit(core ${core_header} MODULES ${core})
 
 if(KAFKASIM_COVERAGE)

@@ -3,7 +3,8 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/bench/benchmark.hpp"
@@ -79,11 +80,12 @@ class Traced final : public Program {
 
   Round round() override {
     const sim::testing::Scratch folder;
-    sim::RunWatch watch;
-    watch.folder = folder.path();
-    watch.files.trace = true;
+    sim::RunDocuments documents;
+    sim::RunWatch watch{.output = &documents};
+    documents.folder = folder.path();
+    documents.files.trace = true;
     const double begin = cpu_nanoseconds();
-    const auto result = sim::run_recorded(load(file_, 1), watch);
+    const auto result = sim::run_scenario(load(file_, 1), watch);
     const double cpu = cpu_nanoseconds() - begin;
     digest_ = result->fingerprint;
     return {cpu / static_cast<double>(result->events), result->events};

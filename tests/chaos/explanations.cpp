@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/advice/symptoms/timeline_entries.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -65,7 +65,7 @@ std::optional<Result> analyzed(const ScenarioPtr& scenario, sim::EventObserver* 
   watch.observer = observer;
   if (corruption().findings != nullptr) watch.edit_findings = corruption().findings;
   watch.go_on = [](std::uint64_t events, Instant /*now*/) { return events < kLongestRun; };
-  return sim::run_recorded(scenario, watch);
+  return sim::run_scenario(scenario, watch);
 }
 
 std::string identity(const Finding& finding) {

@@ -21,7 +21,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/interrupt.hpp"
 #include "sim/common/util/parallel.hpp"
@@ -148,7 +148,7 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
 
 // A second run with all recorders and the analysis must be the same run, and its counts must add up.
 void record_again(const sim::Simulation& simulation, const sim::Scenario& scenario, Outcome& outcome) {
-  sim::Result result = *sim::run_recorded(std::make_shared<const sim::Scenario>(scenario), {});
+  sim::Result result = *sim::run_scenario(std::make_shared<const sim::Scenario>(scenario), {});
   if (corruption().result != nullptr) corruption().result(result);
   if (result.events_fingerprint != simulation.fingerprint().hex()) outcome.fail("rerun", "the events differ");
   if (result.total["sent"] != result.total["acked"] + result.total["failed"] + result.total["indeterminate"])

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/advice/symptoms/symptom.hpp"
+#include "sim/advice/symptoms/subject.hpp"
 #include "sim/cli/command_help.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/course/lessons/lessons.hpp"

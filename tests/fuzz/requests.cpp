@@ -11,7 +11,8 @@
 #include <random>
 
 #include "core/base/client_quota.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/scripted_client.hpp"
 
@@ -219,10 +220,11 @@ std::string try_seed(std::uint64_t seed, const std::filesystem::path& folder) {
   try {
     RandomClient random{std::make_shared<const Scenario>(std::move(loaded.scenarios.front())), seed};
     testing::ScriptedClient& client = random.run();
-    RunWatch watch;
-    watch.folder = folder;
-    watch.files.trace = true;
-    const Result result = *run_recorded(client.finish(), watch);
+    RunDocuments documents;
+    RunWatch watch{.output = &documents};
+    documents.folder = folder;
+    documents.files.trace = true;
+    const Result result = *run_scenario(client.finish(), watch);
     if (result.total["acked"] > result.total["sent"]) return "more records are acknowledged than sent";
     for (const Finding& finding : result.findings)
       if (finding.kind == SymptomKind::lost && finding.explanation.cause == Cause::unknown)

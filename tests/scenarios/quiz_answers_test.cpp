@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -34,7 +34,7 @@ void check_answers(QuizLesson& lesson, std::uint64_t seed) {
     RunWatch watch;
     watch.log_level = "off";
     watch.story = false;
-    runs.push_back(*run_recorded(std::move(scenario), watch));
+    runs.push_back(*run_scenario(std::move(scenario), watch));
     // The text of a lesson rests on its expectations.
     for (const auto& line : runs.back().expectations)
       if (!line.holds)

@@ -3,7 +3,7 @@
 #include <map>
 #include <sstream>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -50,7 +50,7 @@ TEST_CASE("shipped scenarios hold and have the fingerprints on record", "[scenar
       INFO(file << " " << scenario->variant);
       RunWatch watch;
       watch.story = false;
-      const Result result = *run_recorded(scenario, watch);
+      const Result result = *run_scenario(scenario, watch);
       for (const ExpectationResult& check : result.expectations)
         CHECK((check.holds ? "" : check.text + ": " + check.value) == "");
       const std::string fingerprint = result.fingerprint + "," + document_hash(result);

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/group/coordinator.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -40,9 +40,9 @@ std::map<std::string, std::vector<std::int64_t>> ack_times(const Scenario& scena
   return std::move(observer.at);
 }
 
-std::vector<Scenario> lesson(const std::string& file, std::uint64_t seed, std::vector<std::string> sets) {
+std::vector<Scenario> lesson(const std::string& file, std::uint64_t seed, const std::vector<std::string>& sets) {
   const Loaded loaded =
-      load_scenario_file(std::string{KAFKASIM_SOURCE_DIR} + "/scenarios/" + file, {std::move(sets), seed});
+      load_scenario_file(std::string{KAFKASIM_SOURCE_DIR} + "/scenarios/" + file, {{parse_changes(sets)}, seed});
   for (const Diagnostic& diagnostic : loaded.diagnostics) FAIL_CHECK(diagnostic.message);
   return loaded.scenarios;
 }
@@ -113,7 +113,7 @@ producers:
     auto alone = ack_times(*testing::load_text(one_producer, seed).front());
     auto together = ack_times(*testing::load_text(two_producers, seed).front());
     // Records that wait for the first metadata share a batch, so the test counts the records.
-    const Result result = *run_recorded(testing::load_text(two_producers, seed).front(), {});
+    const Result result = *run_scenario(testing::load_text(two_producers, seed).front(), {});
     for (const auto& [producer, records] : result.records) CHECK(records["acked"] == 1000);
     CHECK_FALSE(alone["checkout"].empty());
     CHECK(alone["checkout"] == together["checkout"]);

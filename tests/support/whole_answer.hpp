@@ -8,10 +8,10 @@
 namespace kafkasim::sim {
 
 inline std::string whole_answer_text(const Answer& answer) {
-  AnswerText parts{answer, 120, true};
-  std::string text = parts.harm() + parts.evidence();
-  text += parts.changes(answer.remedies);
-  return text + parts.end();
+  AnswerText parts{120, true};
+  std::string text = parts.harm(answer) + parts.evidence(answer);
+  text += parts.changes(answer, answer.remedies);
+  return text + parts.end(answer);
 }
 
 }  // namespace kafkasim::sim

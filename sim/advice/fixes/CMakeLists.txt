@@ -1,5 +1,6 @@
 # The changes that may prevent a problem, with their conditions and their risks.
 kafkasim_module(fixes
   DEPENDS symptoms
-  SOURCES config_change.cpp conflicting_keys.cpp design_values.cpp effective_settings.cpp fix_table.cpp
-    known_risks.cpp non_default_settings.cpp)
+  SOURCES conflicting_keys.cpp design_facts.cpp fix_subject.cpp fix_table.cpp key_translation.cpp known_risks.cpp
+    non_default_settings.cpp proposals.cpp table/conditions.cpp table/consumers.cpp table/outages.cpp table/owners.cpp
+    table/producers.cpp table/rebalances.cpp table/replication.cpp table/throughput.cpp table/values.cpp)

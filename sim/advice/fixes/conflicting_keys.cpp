@@ -4,36 +4,34 @@
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
+namespace {
 
-std::string ConflictingKeys::removal() const {
-  if (keys.empty()) return "";
-  if (keys.size() == 1) return owner + "." + keys.front() + "=null";
-  const std::string name{section};
-  std::vector<std::string> inside;
-  std::string outside;
-  for (const std::string& key : keys)
-    if (key.starts_with(name + "."))
-      inside.push_back(key.substr(name.size() + 1) + ": null");
-    else
-      outside = key + ": null";
-  if (outside.empty()) return owner + "." + name + "={ " + joined(inside, ", ") + " }";
-  return owner + "={ " + name + ": { " + joined(inside, ", ") + " }, " + outside + " }";
+// The keys of `on.failure` that belong to the present reaction to a failing record, and not to the new one.
+std::vector<std::string> keys_of_former_reaction(const FailureSpec& failure, const std::string& reaction) {
+  std::vector<std::string> keys;
+  if (!failure.retry_topics.empty()) keys.emplace_back("retry_topics");
+  if (!failure.dead_letter.empty()) keys.emplace_back("dead_letter");
+  if (failure.retries > 0 && reaction == "retry") keys.emplace_back("retries");
+  return keys;
 }
 
-ConflictingKeys conflicting_keys(const std::string& set, const Scenario& scenario) {
+}  // namespace
+
+std::optional<Change> ConflictingKeys::removal() const {
+  if (keys.empty()) return std::nullopt;
+  if (keys.size() == 1) return Change::removal({map.owner(), map.key() + "." + keys.front()});
+  return Change{map, "{ " + joined(keys, ": null, ") + ": null }"};
+}
+
+ConflictingKeys conflicting_keys(const Change& change, const Scenario& scenario) {
+  const KeyPath& path = change.path();
   for (const GroupSpec& group : scenario.consumers) {
-    const std::string owner = "consumers." + group.name;
-    if (set == owner + ".config.group.protocol=consumer")
-      return {owner,
-              "config",
-              {"config.session.timeout.ms", "config.heartbeat.interval.ms", "config.partition.assignment.strategy"}};
-    if (!set.starts_with(owner + ".on.failure.then=")) continue;
-    const FailureSpec& failure = group.prototype.failure;
-    ConflictingKeys conflicts{owner, "on.failure", {}};
-    if (!failure.retry_topics.empty()) conflicts.keys = {"on.failure.retry_topics"};
-    if (!failure.dead_letter.empty()) conflicts.keys.emplace_back("on.failure.dead_letter");
-    if (failure.retries > 0 && set.ends_with("=retry")) conflicts.keys.emplace_back("on.failure.retries");
-    return conflicts;
+    if (path.owner() != KeyOwner::group(group.name)) continue;
+    if (path.key() == "config.group.protocol" && change.yaml() == "consumer")
+      return {{path.owner(), "config"},
+              {"session.timeout.ms", "heartbeat.interval.ms", "partition.assignment.strategy"}};
+    if (path.key() == "on.failure.then")
+      return {{path.owner(), "on.failure"}, keys_of_former_reaction(group.prototype.failure, change.yaml())};
   }
   return {};
 }

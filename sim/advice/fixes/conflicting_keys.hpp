@@ -1,9 +1,11 @@
 // The keys that a change must remove from a scenario, because the reader rejects them together with the new value.
 #pragma once
 
+#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
+
+#include "sim/scenario/change/change.hpp"
 
 namespace kafkasim::sim {
 
@@ -11,15 +13,13 @@ struct Scenario;
 
 /// A Scenario does not show which keys its file has, so the list can name keys that are absent.
 struct ConflictingKeys {
-  std::string owner;              // a path, such as "consumers.billing"
-  std::string_view section;       // a map below the owner, such as "on.failure"
-  std::vector<std::string> keys;  // paths below the owner; all but at most one are inside the section
+  KeyPath map{};                    // such as "consumers.billing.on.failure"
+  std::vector<std::string> keys{};  // inside that map
 
-  /// The argument of --set that removes the keys. Empty if there are none.
-  std::string removal() const;
+  /// The change that removes the keys, if there are any.
+  std::optional<Change> removal() const;
 };
 
-/// `set` is PATH=VALUE.
-ConflictingKeys conflicting_keys(const std::string& set, const Scenario& scenario);
+ConflictingKeys conflicting_keys(const Change& change, const Scenario& scenario);
 
 }  // namespace kafkasim::sim

@@ -2,647 +2,121 @@
 
 #include <algorithm>
 #include <ranges>
-#include <span>
-#include <utility>
+
+#include "sim/advice/fixes/table/sections.hpp"
 
 namespace kafkasim::sim {
+namespace fixes {
 namespace {
 
-constexpr bool kNeedsFault = true;
-constexpr std::string_view kOneMoreReplica = "topics.{t}.{one more replica}";
-constexpr std::string_view kOneMoreBroker = "cluster.brokers={one more broker}";
-constexpr std::string_view kCompression = "producers.{uncompressed}.config.compression.type=zstd";
-constexpr std::string_view kThrottle = "timeline.throttle={throttle}";
-constexpr std::string_view kThrottledReplicas = "topics.{t}.config.follower.replication.throttled.replicas=\"*\"";
-constexpr std::string_view kUsualHeartbeat = "consumers.{classic}.config.heartbeat.interval.ms<3000";
-constexpr std::string_view kUsualDelivery = "producers.{p}.config.delivery.timeout.ms>120000";
-constexpr std::string_view kShortHeartbeat = "consumers.{classic}.config.heartbeat.interval.ms<2000";
+struct SymptomFix {
+  SymptomKind kind;
+  Fix fix;
+};
 
-// NOLINTNEXTLINE(readability-function-size): the function is a table
-std::span<const FixRow> cause_rows() {
-  using enum Cause;
-  static constexpr std::string_view kOneCopy = "cost.one-copy";
-  static constexpr std::string_view kOneWillDo = "cost.one-in-sync";
-  static constexpr std::string_view kMayLose = "cost.may-lose";
-  static constexpr std::string_view kAborted = "cost.aborted-records";
-  static constexpr std::string_view kFasterCopy = "cost.faster-copy";
-
-  static constexpr FixRow kRows[] = {
-      {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, disk_failed}, "topics.{t}.replication.factor=3"},
-      {{all_replicas_away, min_isr_not_met}, "topics.{t}.assignment={more}"},
-      {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, never_flushed_anywhere, data_deleted},
-       "topics.{t}.assignment={across racks}"},
-      {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, never_flushed_anywhere, coordinator_unavailable,
-        last_replica_standing, no_controller_majority},
-       "cluster.racks={three racks}",
-       {},
-       {},
-       kNeedsFault},
-      {{client_not_running, dead_member_until_session_ends}, "consumers.{g}.rack={all racks}"},
-      {{all_replicas_away, min_isr_not_met}, "topics.{t}.replication.factor>{extra replicas}"},
-      {{all_replicas_away, min_isr_not_met}, kOneMoreReplica, {}, kOneMoreBroker},
-      {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, no_controller_majority, broker_starting},
-       "timeline.{at once}.one_by_one=true",
-       {},
-       "timeline.{at once}.next.when=under_replicated() == 0"},
-      {{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, unclean_election},
-       "timeline.{roll}.next.when=under_replicated() == 0",
-       {},
-       "topics.{t}.config.min.insync.replicas<2"},
-      {{client_not_running, initial_rebalance_delay}, "timeline.{at once}.one_by_one=true"},
-      {{compacted}, "topics.{t}.config.min.compaction.lag.ms>3600000"},
-      {{compacted}, "topics.{t}.config.cleanup.policy=delete"},
-      {{far_away, small_fetches},
-       "consumers.{g}.config.client.rack={its rack}",
-       {},
-       "cluster.config.replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector"},
-      {{follower_high_watermark}, "cluster.config.replica.fetch.wait.max.ms<50"},
-      {{leader_silent_not_reset, broker_unavailable}, "consumers.{g}.config.request.timeout.ms<10000"},
-      {{former_leader}, "consumers.{g}.config.metadata.max.age.ms<10000"},
-      {{retry_backoff}, "producers.{p}.config.retry.backoff.ms<100"},
-      {{repeated_rejections}, "producers.{p}.config.max.in.flight.requests.per.connection=1"},
-      {{repeated_rejections}, "topics.{t}.config.unclean.leader.election.enable=false"},
-      {{join_during_stall}, "consumers.{classic}.config.partition.assignment.strategy=cooperative-sticky"},
-      {{join_during_stall}, "consumers.{classic}.config.session.timeout.ms<10000", {}, kUsualHeartbeat},
-      {{no_failover}, "cluster.config.replica.lag.time.max.ms<10000"},
-      {{batch_too_large}, "producers.{p}.config.batch.size<16384"},
-      {{page_cache_miss}, kThrottle, {}, kThrottledReplicas},
-      {{page_cache_miss}, "cluster.config.num.network.threads>8"},
-      {{busy_broker, tls_encryption, no_zero_copy}, "cluster.config.num.network.threads>8"},
-      {{busy_broker}, "cluster.config.num.io.threads>8"},
-      {{busy_broker}, "producers.{p}.config.linger.ms>100"},
-      {{busy_broker}, "producers.{p}.config.max.in.flight.requests.per.connection<11"},
-      {{sticky_partitioner_skew}, "kafka=3.3"},
-      {{generation_outdated}, "consumers.{g}.commit=auto"},
-      {{one_round_trip_at_a_time},
-       "producers.{idempotent librdkafka}.config.enable.idempotence=false",
-       "cost.no-idempotence"},
-      {{share_lock_limit}, "consumers.{g}.config.max.poll.records<50"},
-      {{tls_encryption}, "producers.{p}.config.security.protocol=PLAINTEXT", "cost.no-encryption"},
-      {{tls_encryption}, "consumers.{g}.config.security.protocol=PLAINTEXT", "cost.no-encryption"},
-      {{tls_encryption}, "cluster.config.security.inter.broker.protocol=PLAINTEXT", "cost.no-encryption"},
-      {{no_zero_copy}, "cluster.host.zero.copy=true"},
-      {{no_page_cache}, "cluster.host.page.cache>8GiB"},
-      {{random_disk_access}, "cluster.disk.access=sequential"},
-      {{transaction_timeout_too_large}, "producers.{p}.config.transaction.timeout.ms<60000"},
-      {{transactional_id_expired}, "cluster.config.transactional.id.expiration.ms>604800000"},
-      {{not_yet_cleaned}, "topics.{t}.config.segment.ms<60000"},
-      {{not_polling}, "consumers.{g}.poll.every=0ms"},
-      {{not_polling, poll_interval_exceeded},
-       "consumers.{several}.config.max.poll.interval.ms<5000",
-       {},
-       {},
-       kNeedsFault},
-      {{acked_by_leader_alone, acked_by_the_socket, zombie_leader, isr_shrunk_to_one}, "producers.{p}.config.acks=all"},
-      {{acked_by_leader_alone, acked_by_the_socket, zombie_leader},
-       "producers.{p}.config.acks=all",
-       {},
-       "topics.{t}.config.min.insync.replicas>2"},
-      {{isr_shrunk_to_one, unclean_election, last_replica_standing},
-       "topics.{t}.replication.factor>3",
-       {},
-       "topics.{t}.config.min.insync.replicas>2"},
-      {{coordinator_unavailable}, "cluster.config.offsets.topic.replication.factor>3"},
-      {{coordinator_unavailable, leader_silent},
-       "cluster.config.{KRaft session}<3000",
-       {},
-       "cluster.config.broker.heartbeat.interval.ms<500"},
-      {{coordinator_unavailable}, "cluster.config.transaction.state.log.replication.factor>3"},
-      {{no_offsets_topic, no_transactions_topic}, "cluster.brokers=3"},
-      {{acked_by_the_socket}, "producers.{p}.config.acks=1", kOneCopy},
-      {{acl_denied_without_response}, "producers.{p}.config.acks=all", "cost.acl-reported"},
-      {{isr_shrunk_to_one, last_replica_standing, unclean_election, acked_by_leader_alone, acked_by_the_socket,
-        zombie_leader, unclean_election_by_hand},
-       "topics.{t}.config.min.insync.replicas=2"},
-      {{unclean_election_by_hand}, "timeline.{by hand}.type=preferred"},
-      {{never_flushed_anywhere, isr_shrunk_to_one, last_replica_standing, acked_by_leader_alone, only_one_copy},
-       "topics.{t}.config.flush.messages=1"},
-      {{unclean_election, acked_by_leader_alone, zombie_leader, isr_shrunk_to_one},
-       "topics.{t}.config.unclean.leader.election.enable=false"},
-      {{never_flushed_anywhere}, "topics.{t}.config.min.insync.replicas=3"},
-      {{never_flushed_anywhere}, "cluster.disk.writeback=5s"},
-      {{only_one_copy}, "topics.{t}.replication.factor=3"},
-      {{only_one_copy}, "topics.{t}.assignment={more}"},
-      {{only_one_copy}, "cluster.config.offsets.topic.replication.factor=3"},
-      {{unclean_election, unclean_election_by_hand, last_in_sync_replica_away, min_isr_not_met},
-       "cluster.config.replica.lag.time.max.ms>60000"},
-      {{min_isr_not_met, last_in_sync_replica_away, leader_dead_until_session_ends}, "timeline.{roll}.between=15s"},
-      {{no_offsets_topic}, "cluster.config.offsets.topic.replication.factor=1"},
-      {{no_transactions_topic}, "cluster.config.transaction.state.log.replication.factor=1"},
-      {{group_is_full}, "cluster.config.{size limit}>1000"},
-
-      {{mirror_is_asynchronous}, "mirror.config.max.partition.fetch.bytes=52428800"},
-      {{mirror_resumed_from_saved_position}, "mirror.config.exactly.once.source.support=enabled"},
-      {{mirror_resumed_from_saved_position}, "mirror.config.offset.flush.interval.ms=1000"},
-      {{checkpoint_is_old, failover_without_offsets}, "mirror.config.emit.checkpoints.interval.seconds=1"},
-      {{checkpoint_is_old}, "mirror.config.sync.group.offsets.interval.seconds=1"},
-      {{offset_translation_rounds_down}, "mirror.config.offset.lag.max=0"},
-      {{failover_without_offsets}, "mirror.config.sync.group.offsets.enabled=true"},
-      {{failover_without_offsets}, "consumers.{g}.config.auto.offset.reset=earliest"},
-      {{failover_before_the_next_commit}, "consumers.{g}.config.auto.commit.interval.ms<1000"},
-
-      {{log_damaged}, "topics.{t}.replication.factor=3"},
-      {{log_damaged}, "topics.{t}.assignment={more}"},
-      {{many_logs_to_load}, "cluster.config.num.recovery.threads.per.data.dir=8"},
-      {{truncated_to_high_watermark}, "kafka=0.11"},
-      {{truncated_to_high_watermark, leader_epoch_not_recorded, single_truncation_round, joined_isr_below_epoch_start},
-       "kafka=2.0.1"},
-      {{follower_missed_leader_epoch, truncation_by_outdated_leader}, "kafka=2.1"},
-      {{outdated_isr_expansion}, "kafka={kip903}"},
-      {{truncation_not_detected}, "kafka=2.3"},
-      {{truncation_not_detected, truncated_to_high_watermark},
-       "topics.{t}.config.unclean.leader.election.enable=false"},
-      {{last_batch_compacted}, "kafka={last batch}"},
-      {{truncated_to_high_watermark, leader_epoch_not_recorded, single_truncation_round, joined_isr_below_epoch_start,
-        follower_missed_leader_epoch, outdated_isr_expansion},
-       "topics.{t}.config.min.insync.replicas=2"},
-      {{isr_shrunk_to_one, last_replica_standing, never_flushed_anywhere, data_deleted}, "kafka={elr}"},
-
-      {{data_deleted}, "topics.{t}.replication.factor=3"},
-      {{data_deleted}, "topics.{t}.assignment={more}"},
-      {{data_deleted}, "topics.{t}.config.min.insync.replicas=2"},
-      {{data_deleted}, "cluster.features.eligible.leader.replicas.version=1"},
-
-      {{wrong_clock, retention_by_size_or_age, retention_faster_than_reader, retention_before_the_reader},
-       "topics.{t}.config.retention.ms=-1"},
-      {{wrong_clock, retention_by_size_or_age}, "topics.{t}.config.message.timestamp.type=LogAppendTime"},
-      {{time_refused}, "topics.{t}.config.message.timestamp.type=LogAppendTime"},
-      {{time_refused}, "topics.{t}.config.message.timestamp.after.max.ms=9223372036854775807"},
-      {{disk_full}, "cluster.disk.capacity={10c}"},
-      {{disk_full},
-       "topics.{largest topic}.config={size limits}",
-       {},
-       "cluster.config.log.retention.check.interval.ms<10000"},
-      {{retention_faster_than_reader, retention_before_the_reader}, "topics.{t}.config.retention.ms={10r}"},
-      {{retention_by_size_or_age, retention_faster_than_reader}, "topics.{t}.config.retention.bytes=-1"},
-
-      {{quota_exceeded, reported_failed_yet_stored, retry_after_lost_answer},
-       "timeline.{producer_byte_rate}.producer_byte_rate=none",
-       "cost.no-quota"},
-      {{quota_exceeded}, "timeline.{consumer_byte_rate}.consumer_byte_rate=none", "cost.no-quota"},
-      {{quota_exceeded}, "timeline.{request_percentage}.request_percentage=none", "cost.no-quota"},
-      {{version_too_old}, "timeline.{rollback}.version={newest version}"},
-
-      {{reassignment_throttled, throttle_below_traffic}, "timeline.{throttled move}.throttle={10t}", kFasterCopy},
-      {{reassignment_throttled, throttle_below_traffic}, "timeline.{throttled move}.throttle=none", kFasterCopy},
-      {{reassignment_throttled, throttle_below_traffic, reassignment_copies_the_log},
-       "cluster.config.num.replica.fetchers>4"},
-      {{reassignment_copies_the_log}, "cluster.config.replica.fetch.max.bytes>10485760"},
-      {{reassignment_copies_the_log}, "cluster.network.bandwidth>10Gbit/s"},
-      {{topic_recreated}, "consumers.{g}.config.auto.offset.reset=earliest"},
-      {{topic_deleted, topic_recreated}, "cluster.config.delete.topic.enable=false", "cost.no-deletion"},
-
-      {{delivery_timeout_too_short, given_up_and_sent_again, reported_failed_yet_stored},
-       "producers.{p}.config.delivery.timeout.ms>120000"},
-      {{min_isr_not_met, delivery_timeout_too_short}, "producers.{p}.config.delivery.timeout.ms>300000"},
-      {{no_retries, delivery_timeout_too_short, min_isr_not_met, buffer_full, record_too_large},
-       "producers.{p}.config.retries>2147483647"},
-      {{retries_used_by_refusals}, "producers.{p}.config.retries>200"},
-      {{retries_used_by_refusals}, "producers.{p}.config.retries>60", {}, "producers.{p}.config.retry.backoff.ms>1000"},
-      {{delivery_timeout_too_short, min_isr_not_met}, "producers.{p}.config.{queue timeout}>120000"},
-      {{delivery_timeout_too_short}, "kafka={kip91}"},
-      {{thin_link, full_links, quota_exceeded},
-       "producers.{p}.config.compression.type=lz4",
-       {},
-       "producers.{p}.config.linger.ms>20"},
-      {{slow_on_the_way}, kCompression},
-      {{buffer_full}, "producers.{p}.config.buffer.memory>33554432"},
-      {{buffer_full, topic_missing}, "producers.{p}.config.max.block.ms>60000"},
-      {{buffer_full, topic_missing}, "producers.{p}.config.buffer.memory>268435456"},
-      {{too_large_after_recompression, recompression_time}, "topics.{t}.config.compression.type=producer"},
-      {{too_large_after_recompression}, "topics.{t}.config.max.message.bytes>10485760"},
-      {{compression_time}, "producers.{p}.config.compression.type=lz4"},
-      {{compression_time}, "producers.{p}.config.compression.type=none"},
-      {{record_too_large}, "producers.{p}.config.compression.type=lz4"},
-      {{record_too_large}, "topics.{t}.config.max.message.bytes>1048588"},
-      {{record_too_large}, "producers.{p}.config.max.request.size>5242880"},
-      {{record_too_large}, "topics.{t}.config.max.message.bytes>10485760"},
-      {{record_too_large},
-       "producers.{p}.config.max.request.size>10485760",
-       {},
-       "topics.{t}.config.max.message.bytes>10485760"},
-
-      {{queue_full},
-       "producers.{p}.config.queue.buffering.max.messages>10000000",
-       {},
-       "producers.{p}.config.delivery.timeout.ms>120000"},
-      {{queue_full}, "producers.{p}.config.queue.buffering.max.kbytes>1048576"},
-      {{queue_full}, "producers.{p}.on.queue.full=wait"},
-      {{topic_missing}, "producers.{p}.config.topic.metadata.propagation.max.ms>300000"},
-      {{batch_not_split}, "producers.{p}.config.batch.size<{max batch}"},
-      {{batch_not_split}, "topics.{t}.config.max.message.bytes>1048588"},
-      {{retry_overtaken}, "producers.{p}.config.enable.idempotence=true"},
-      {{retry_after_lost_answer, several_in_flight_without_idempotence, retry_overtaken},
-       "producers.{p}.config.enable.idempotence=true",
-       {},
-       "producers.{p}.config.acks=all"},
-      {{retry_after_lost_answer, several_in_flight_without_idempotence, retry_overtaken},
-       "producers.{p}.config.enable.idempotence=true",
-       {},
-       "producers.{p}.config.max.in.flight.requests.per.connection<5"},
-      {{retry_overtaken, acked_implicitly}, "producers.{p}.config.max.in.flight.requests.per.connection=1"},
-      {{retry_overtaken}, "producers.{p}.config.retries=0"},
-      {{fatal_producer_error}, "topics.{t}.config.unclean.leader.election.enable=false"},
-      {{partitioners_differ}, "producers.{p}.config.partitioner=murmur2_random"},
-
-      {{client_not_running, client_cut_off}, "producers.{p}.config.delivery.timeout.ms>120000"},
-      {{key_missing}, "producers.{p}.key=sequence(1000)"},
-      {{key_missing}, "topics.{t}.config.cleanup.policy=delete"},
-
-      {{sent_again_while_pending}, "producers.{p}.resend.after=null"},
-      {{sent_again_while_pending}, "producers.{p}.config.enable.idempotence=true"},
-      {{sent_again_by_the_application, given_up_and_sent_again}, "producers.{p}.on.failure=ignore"},
-      {{sent_again_by_the_application, given_up_and_sent_again}, "producers.{p}.config.retries>2147483647"},
-      {{retry_after_lost_answer, several_in_flight_without_idempotence},
-       "producers.{p}.config.enable.idempotence=true"},
-      {{retry_after_lost_answer, reported_failed_yet_stored},
-       "producers.{p}.config.request.timeout.ms>30000",
-       {},
-       kUsualDelivery},
-      {{retry_after_lost_answer, several_in_flight_without_idempotence},
-       "producers.{p}.config.max.in.flight.requests.per.connection=1"},
-      {{retry_after_lost_answer, several_in_flight_without_idempotence, reported_failed_yet_stored},
-       "producers.{p}.config.retries=0"},
-      {{reported_failed_yet_stored}, "producers.{p}.config.enable.idempotence={before kip91}"},
-      {{order_only_within_a_partition},
-       "producers.{no key}.key=uniform(1000)",
-       {},
-       "producers.{unhashed}.partition=null"},
-      {{order_only_within_a_partition}, "topics.{t}.partitions=1"},
-      {{order_only_within_a_partition, key_moved_by_new_partitions}, "consumers.{g}.config.max.poll.records<1"},
-
-      {{order_only_within_a_partition, key_salted}, "producers.{p}.config.partitioner.ignore.keys<false"},
-      {{order_only_within_a_partition, key_salted}, "producers.{unhashed}.partition={by key}"},
-      {{key_moved_by_new_partitions}, "topics.{t}.partitions={final partitions}"},
-
-      {{threads_without_order}, "consumers.{g}.workers.order=key"},
-      {{tried_again_later}, "consumers.{g}.on.failure.then=retry"},
-      {{given_up_by_the_application, ended_by_a_record}, "consumers.{transient}.on.failure.then=retry"},
-      {{failing_record}, "consumers.{transient}.on.failure={retry topic}", {}, "topics={its topics}"},
-      {{failing_record, poll_interval_exceeded}, "consumers.{failing}.on.failure.keep.polling=true"},
-
-      {{commits_expired}, "cluster.config.offsets.retention.minutes>10080"},
-      {{commits_expired}, "kafka={kip211}"},
-      {{commits_lost}, "cluster.config.offsets.topic.replication.factor=3"},
-      {{nothing_committed}, "consumers.{g}.commit=sync"},
-      {{nothing_committed, commit_for_each_record}, "consumers.{g}.commit=auto"},
-      {{commit_for_each_record}, "consumers.{g}.commit=sync"},
-      {{partition_not_seen}, "consumers.{g}.config.metadata.max.age.ms<10000"},
-      {{output_before_offsets, offsets_before_output, went_on_after_an_abort},
-       "pipelines.{pipe}.delivery=transactional"},
-      {{offsets_before_output}, "pipelines.{pipe}.delivery=at_least_once"},
-      {{output_before_offsets}, "pipelines.{pipe}.delivery=at_most_once"},
-      {{state_restore}, "pipelines.{store}.state.store.num.standby.replicas={standbys}"},
-      {{state_restore}, "pipelines.{store}.state.store.persistent=true"},
-      {{went_on_after_an_abort}, "pipelines.{pipe}.on.abort=seek"},
-      {{aborted_input_was_read}, "pipelines.{pipe}.consumer.config.isolation.level=read_committed"},
-      {{transaction_timed_out}, "pipelines.{pipe}.transaction.every=10 records"},
-      {{queue_not_flushed, queue_away}, "queues.{q}.kind=quorum"},
-      {{hidden_for_too_short}, "queues.{q}.visibility.timeout={10v}"},
-      {{queue_saved_later}, "queues.{q}.saves=always"},
-      {{pending_until_claimed}, "consumers.{r}.claim=60s"},
-      {{unconfirmed_in_hand, hidden_for_too_short}, "consumers.{r}.confirm=each"},
-      {{unconfirmed_in_hand, hidden_for_too_short}, "consumers.{r}.prefetch=1"},
-      {{taken_by_whoever_is_free}, "queues.{q}.single.active.consumer=true"},
-
-      {{no_offset_and_latest, commits_expired, nothing_committed, commits_gone, commits_lost, partition_not_seen},
-       "consumers.{g}.config.auto.offset.reset=earliest"},
-      {{offset_stored_before_processing}, "consumers.{g}.config.enable.auto.offset.store=false"},
-      {{client_session_expired}, "consumers.{g}.config.session.timeout.ms>90000"},
-      {{prefetch_queue_full}, "consumers.{g}.config.fetch.queue.backoff.ms<10"},
-      {{fetch_error_backoff}, "consumers.{g}.config.fetch.error.backoff.ms<50"},
-      {{committed_before_processing, offset_stored_before_processing}, "consumers.{g}.commit=sync"},
-      {{committed_past_unfinished, commit_moved_back}, "consumers.{own commits}.commit=sync"},
-      {{workers_of_former_owner}, "consumers.{g}.commit=sync"},
-      {{committed_unfinished_on_revocation, workers_of_former_owner, committed_before_processing},
-       "consumers.{revocation commits}.on.revoked=null",
-       {},
-       "consumers.{g}.commit=sync"},
-      {{shared_group_id}, "consumers{own ids}"},
-      {{new_group_id}, "consumers.{g}.group=null"},
-      {{new_group_id}, "consumers.{g}.config.auto.offset.reset=earliest"},
-      {{committed_before_processing}, "consumers.{g}.commit=auto"},
-      {{killed_before_the_next_commit}, "consumers.{g}.config.auto.commit.interval.ms<100"},
-      {{killed_before_the_next_commit}, "consumers.{g}.commit=sync"},
-      {{killed_before_the_next_commit}, "consumers.{g}.commit=sync.record"},
-      {{poll_interval_exceeded, busy_member_holds_the_rebalance, killed_before_the_next_commit},
-       "consumers.{g}.config.max.poll.records<20"},
-      {{poll_interval_exceeded}, "consumers.{g}.config.max.poll.records<{fit}"},
-      {{poll_interval_exceeded}, "consumers.{g}.config.max.poll.interval.ms>1800000"},
-      // A handler that sends heartbeats has no time limit, unlike that of a Java consumer.
-      {{no_heartbeat_in_handler},
-       "consumers.{g}.heartbeats=background",
-       {},
-       "consumers.{g}.config.max.poll.interval.ms>1800000"},
-      {{no_heartbeat_in_handler}, "consumers.{g}.config.session.timeout.ms>{long session}"},
-      {{no_heartbeat_in_handler}, "consumers.{g}.slow.records.process={s/4}"},
-      {{session_expired_while_alive}, "consumers.{classic}.config.session.timeout.ms>90000"},
-      {{session_expired_while_alive}, "consumers.{g}.config.{poll limit}>30000"},
-      {{session_expired_while_alive}, "consumers.{g}.config.{poll size}<{fit}"},
-      {{session_expired_while_alive}, "kafka={kip62}"},
-      {{dead_member_until_session_ends, poll_interval_exceeded, busy_member_holds_the_rebalance, client_not_running},
-       "consumers.{classic}.config.session.timeout.ms<10000",
-       {},
-       kUsualHeartbeat},
-      {{dead_member_until_session_ends, session_expired_while_alive, client_not_running, static_member_away},
-       "consumers.{short session}.config.session.timeout.ms<6000",
-       {},
-       kShortHeartbeat,
-       kNeedsFault},
-      {{dead_member_until_session_ends, session_expired_while_alive, busy_member_holds_the_rebalance},
-       "consumers.{classic}.config.heartbeat.interval.ms<1000"},
-      {{client_cut_off}, "consumers.{classic}.config.session.timeout.ms<6000", {}, kShortHeartbeat},
-      {{client_not_running, client_cut_off, reader_ended},
-       "consumers.{g}.members>2",
-       {},
-       "consumers.{classic}.config.session.timeout.ms<10000"},
-      {{no_common_assignor}, "timeline.{deploy}.one_by_one=false"},
-      {{no_common_assignor}, "timeline.{deploy}.between=0s"},
-      {{initial_rebalance_delay}, "cluster.config.group.initial.rebalance.delay.ms<3000"},
-      {{initial_rebalance_delay}, "cluster.config.group.initial.rebalance.delay.ms=0"},
-
-      {{leader_dead_until_session_ends, disk_full, isr_waits_for_the_slowest, leader_silent_not_reset, controller_down,
-        last_in_sync_replica_away, min_isr_not_met, delivery_timeout_too_short, only_one_copy, disk_failed},
-       "cluster.config.{KRaft session}<3000",
-       {},
-       "cluster.config.broker.heartbeat.interval.ms<500",
-       kNeedsFault},
-      {{leader_dead_until_session_ends, disk_full, isr_waits_for_the_slowest, leader_silent_not_reset,
-        controller_session, broker_session_restarted, only_one_copy, disk_failed},
-       "cluster.config.{ZooKeeper session}<6000",
-       {},
-       {},
-       kNeedsFault},
-      {{zombie_leader, former_leader}, "cluster.config.{KRaft session}>9000"},
-      {{zombie_leader, former_leader}, "cluster.config.{ZooKeeper session}>60000"},
-      {{broker_session_restarted},
-       "cluster.config.{KRaft session}<3000",
-       {},
-       "cluster.config.broker.heartbeat.interval.ms<500"},
-      {{no_controller_majority, controller_down}, "cluster.controllers={more voters}"},
-      {{no_controller_majority, controller_election, broker_session_restarted}, "cluster.combined={separate}"},
-      {{controller_election, former_controller},
-       "cluster.config.controller.quorum.fetch.timeout.ms<1000",
-       "cost.early-elections"},
-      {{controller_election}, "cluster.config.controller.quorum.election.timeout.ms>5000"},
-      {{zookeeper_unavailable}, "cluster.zookeeper={more servers}"},
-      {{no_controller_majority, zookeeper_unavailable}, "topics.{t}.config.min.insync.replicas<1", kOneWillDo},
-      {{no_controller_majority, zookeeper_unavailable, controller_session}, "producers.{p}.config.acks=1", kOneCopy},
-      {{leader_silent_not_reset, leader_silent, former_leader}, "producers.{p}.config.request.timeout.ms<10000"},
-      // A consumer gets the records sooner only if both clients leave the former leader.
-      {{leader_silent_not_reset},
-       "producers.{p}.config.request.timeout.ms<10000",
-       {},
-       "consumers.{reader}.config.request.timeout.ms<10000"},
-      {{former_leader},
-       "producers.{p}.config.request.timeout.ms<10000",
-       {},
-       "consumers.{reader}.config.metadata.max.age.ms<10000"},
-      {{leader_dead_until_session_ends, controller_down, last_in_sync_replica_away},
-       "producers.{p}.config.request.timeout.ms<5000"},
-      {{follower_paused_at_a_new_leader}, "cluster.config.replica.fetch.backoff.ms<100"},
-      {{isr_waits_for_the_slowest}, "cluster.config.replica.lag.time.max.ms<3000", {}, {}, kNeedsFault},
-      {{isr_waits_for_the_slowest}, "cluster.config.replica.lag.time.max.ms<10000", {}, {}, kNeedsFault},
-      {{isr_waits_for_the_slowest}, "producers.{p}.config.request.timeout.ms>30000", {}, kUsualDelivery, kNeedsFault},
-      {{isr_waits_for_the_slowest, min_isr_not_met, leader_dead_until_session_ends, slow_disk, lossy_link,
-        controller_down, leader_silent_not_reset, last_in_sync_replica_away, delivery_timeout_too_short,
-        one_round_trip_at_a_time},
-       "producers.{p}.config.acks=1",
-       kOneCopy},
-      {{min_isr_not_met, isr_waits_for_the_slowest}, "topics.{t}.config.min.insync.replicas=1", kOneWillDo},
-      {{min_isr_not_met}, "topics.{t}.config.min.insync.replicas=2"},
-      {{last_in_sync_replica_away, leader_dead_until_session_ends, controller_down},
-       "topics.{t}.config.unclean.leader.election.enable=true",
-       kMayLose},
-      {{last_in_sync_replica_away}, "kafka={KRaft unclean}", kMayLose},
-
-      {{open_transaction, pending_offsets},
-       "producers.{successor}.config.transactional.id={its id}",
-       {},
-       "pipelines.{later pipeline}.delivery=transactional"},
-      {{open_transaction, pending_offsets}, "producers.{p}.config.transaction.timeout.ms<10000"},
-      {{open_transaction, transaction_timed_out}, "producers.{loop}.transaction.every=100ms"},
-      {{hanging_transaction}, "cluster.config.transaction.partition.verification.enable=true"},
-      {{open_transaction, hanging_transaction}, "consumers.{g}.config.isolation.level=read_uncommitted", kAborted},
-      {{fenced_by_its_twin}, "producers.{p}.config.transactional.id={own id}"},
-      {{transaction_timed_out}, "producers.{p}.config.transaction.timeout.ms>900000"},
-
-      {{heard_with_the_next_heartbeat, busy_member_holds_the_rebalance, rebalance_before_the_next_commit},
-       "consumers.{classic}.config.partition.assignment.strategy=cooperative-sticky"},
-      {{two_step_hand_over}, "consumers.{classic}.config.partition.assignment.strategy=sticky"},
-      {{rebalance_before_the_next_commit}, "consumers.{classic}.config.partition.assignment.strategy=range"},
-      {{rebalance_before_the_next_commit}, "consumers.{g}.on.revoked=commit"},
-      {{heard_with_the_next_heartbeat, two_step_hand_over, assigned_with_the_next_heartbeat},
-       "consumers.{classic}.config.heartbeat.interval.ms<1000"},
-      {{heard_with_the_next_heartbeat, two_step_hand_over, dead_member_until_session_ends,
-        two_members_with_one_instance_id, rebalance_before_the_next_commit},
-       "consumers.{g}.static=true"},
-      {{dead_member_until_session_ends, static_member_away, instance_id_not_released, client_not_running,
-        client_cut_off},
-       "consumers.{kip848}.config.consumer.session.timeout.ms<10000",
-       {},
-       "cluster.config.group.consumer.min.session.timeout.ms<10000"},
-      {{session_expired_while_alive},
-       "consumers.{kip848}.config.consumer.session.timeout.ms>90000",
-       {},
-       "cluster.config.group.consumer.max.session.timeout.ms>90000"},
-      {{assigned_with_the_next_heartbeat, dead_member_until_session_ends},
-       "consumers.{kip848}.config.consumer.heartbeat.interval.ms<1000",
-       {},
-       "cluster.config.group.consumer.min.heartbeat.interval.ms<1000"},
-      {{busy_member_delays_reconciliation, revocation_timed_out}, "consumers.{g}.config.max.poll.records<20"},
-      {{busy_member_delays_reconciliation}, "consumers.{g}.poll.every=0ms"},
-      {{revocation_timed_out}, "consumers.{g}.config.max.poll.interval.ms>1800000"},
-      {{assignment_waits_for_wall_clock}, "consumers.{kip848}.config.consumer.assignment.interval.ms=0"},
-      {{assignment_waits_for_wall_clock}, "consumers.{share}.config.share.assignment.interval.ms=0"},
-      {{instance_id_not_released}, "consumers.{g}.static=false"},
-      {{uneven_assignment}, "consumers.{kip848}.config.group.remote.assignor=uniform"},
-      {{listener_takes_long, revocation_timed_out}, "consumers.{g}.on.revoked=0s"},
-      {{listener_takes_long}, "consumers.{g}.on.assigned=0s"},
-      {{listener_takes_long}, "consumers.{several}.static=true"},
-      {{listener_takes_long, busy_member_holds_the_rebalance}, "consumers.{classic}.config.group.protocol=consumer"},
-      {{listener_takes_long}, "consumers.{classic}.config.partition.assignment.strategy=cooperative-sticky"},
-      {{static_member_away}, "consumers.{classic}.config.session.timeout.ms<10000", {}, kUsualHeartbeat},
-      {{static_member_away}, "consumers.{g}.static=false"},
-      {{rebalance_before_the_next_commit, two_members_with_one_instance_id}, "consumers.{g}.commit=sync"},
-      {{two_members_with_one_instance_id}, "consumers.{g}.members.2.config.group.instance.id={g}-2"},
-      {{two_members_with_one_instance_id},
-       "consumers.{several}.static=true",
-       {},
-       "consumers.{g}.config.group.instance.id=null"},
-      {{reader_ended}, "consumers.{ends at commit}.on.commit.error=continue"},
-      {{reader_ended, fatal_client_error}, "consumers.{g}.on.error=retry"},
-      {{failing_record, ended_by_a_record, given_up_by_the_application},
-       "consumers.{g}.on.failure.then=dead_letter({unused})"},
-      {{failing_record, ended_by_a_record, given_up_by_the_application},
-       "consumers.{g}.on.failure.then=dead_letter({new topic})",
-       {},
-       "topics.{new topic}={defaults}"},
-      {{failing_record, ended_by_a_record}, "consumers.{g}.on.failure.then=skip"},
-      {{failing_record}, "consumers.{g}.on.failure.backoff=10ms"},
-      {{reader_ended, offset_out_of_range, retention_faster_than_reader},
-       "consumers.{g}.config.auto.offset.reset=earliest"},
-      {{offset_out_of_range}, "consumers.{g}.config.auto.offset.reset=latest"},
-
-      {{linger_for_a_full_batch, client_ended}, "producers.{p}.config.linger.ms=0"},
-      {{linger_for_a_full_batch, lossy_link, slow_disk, client_ended}, "producers.{p}.config.linger.ms<5"},
-      {{linger_for_a_full_batch, one_round_trip_at_a_time}, "producers.{p}.config.batch.size>262144"},
-      {{one_round_trip_at_a_time}, "producers.{p}.config.max.in.flight.requests.per.connection>5"},
-      {{one_round_trip_at_a_time, too_few_partitions, uneven_assignment, hot_key, reader_too_slow, small_fetches},
-       "topics.{t}.partitions={2p}"},
-      {{slow_disk}, "topics.{t}.config.flush.messages=9223372036854775807"},
-      {{slow_disk}, "cluster.disk.fsync=2ms"},
-      {{slow_disk}, "cluster.disk.stalls={calm}"},
-      {{far_away, full_links}, "cluster.network.clients<300us"},
-      {{full_links}, "cluster.network.bandwidth>10Gbit/s"},
-      {{small_fetches}, "consumers.{g}.config.max.partition.fetch.bytes>1048576"},
-      {{small_fetches},
-       "consumers.{g}.config.max.partition.fetch.bytes>8388608",
-       {},
-       "consumers.{g}.config.fetch.max.bytes>52428800"},
-      {{small_fetches}, "consumers.{g}.config.fetch.max.bytes>52428800"},
-      {{fetch_waits_for_bytes}, "consumers.{g}.config.fetch.min.bytes=1"},
-      {{fetch_waits_for_bytes}, "consumers.{g}.config.fetch.max.wait.ms<50"},
-
-      {{reader_too_slow, uneven_assignment, too_few_partitions, hot_key, member_slowed, worked_through_first,
-        retention_faster_than_reader, sticky_partitioner},
-       "consumers.{g}.members>{all}"},
-      {{hot_key, member_slowed, reader_too_slow, too_few_partitions, uneven_assignment, worked_through_first},
-       "producers.{skewed}.key=uniform(1000)"},
-      {{too_few_partitions, reader_too_slow, member_slowed, retention_faster_than_reader, hot_key},
-       "topics.{t}.partitions={2p}",
-       {},
-       "consumers.{g}.members>{2p}"},
-      {{too_few_partitions, reader_too_slow}, "topics.{t}.partitions={4p}", {}, "consumers.{g}.members>{4p}"},
-      {{too_few_partitions, reader_too_slow, member_slowed, hot_key, waited_after_delivery},
-       "consumers.{g}.workers={threads}"},
-      {{uneven_assignment}, "consumers.{classic}.config.partition.assignment.strategy=roundrobin"},
-      {{worked_through_first}, "consumers.{g}.config.max.poll.records<10"},
-      {{worked_through_first}, "consumers.{g}.poll.every=0ms"},
-      {{reader_too_slow}, "consumers.{g}.members={2m}"},
-      {{few_records_per_poll}, "consumers.{g}.config.max.poll.records>5000"},
-      {{few_records_per_poll}, "consumers.{g}.poll.every=1s"},
-      {{too_few_partitions, reader_too_slow, waited_after_delivery}, "consumers.{g}.workers.threads={4 threads}"},
-      {{slow_record}, "consumers.{g}.workers=8"},
-      {{slow_record}, "consumers.{g}.members>{all}"},
-      {{slow_record, slow_record_blocks_commit, poll_interval_exceeded, busy_member_holds_the_rebalance,
-        busy_member_delays_reconciliation, share_lock_expired, share_batch_held, share_lock_limit,
-        share_delivery_limit},
-       "consumers.{g}.slow.records.process={s/4}"},
-      {{slow_message}, "consumers.{r}.prefetch=1"},
-      {{hot_key}, "producers.{p}.key=none"},
-      {{sticky_partitioner}, "producers.{p}.key=uniform(1000)"},
-      {{sticky_partitioner}, "producers.{p}.partition=round_robin"},
-      {{committed_too_low}, "consumers.{g}.commit=sync"},
-      {{key_salted}, "producers.{p}.partition={pinned key}", "cost.hot-partition"},
-      {{schema_rejected}, "registry.compatibility=FORWARD", "cost.older-records"},
-      {{schema_rejected}, "registry.compatibility=BACKWARD", "cost.consumers-first"},
-      {{schema_rejected}, "registry.compatibility=NONE", "cost.no-schema-check"},
-      {{schema_unreadable}, "consumers.{g}.schema={last schema}"},
-      {{reader_too_slow, uneven_assignment, too_few_partitions, hot_key, retention_faster_than_reader,
-        key_moved_by_new_partitions, poll_interval_exceeded, worked_through_first, sticky_partitioner},
-       "consumers.{g}.process={w/4}"},
-      {{share_lock_expired, share_delivery_limit}, "consumers.{g}.config.share.record.lock.duration.ms>60000"},
-      {{share_lock_held, share_lock_limit}, "consumers.{g}.config.share.record.lock.duration.ms<15000"},
-      {{share_lock_expired, share_session_ended, share_leader_changed, share_batch_held, share_member_slowed},
-       "consumers.{g}.config.max.poll.records<1"},
-      {{share_lock_expired, share_batch_held, share_member_slowed},
-       "consumers.{g}.config.share.acquire.mode=record_limit"},
-      {{share_lock_expired, share_batch_held, share_member_slowed},
-       "consumers.{g}.config.max.poll.records<1",
-       {},
-       "consumers.{g}.config.share.acquire.mode=record_limit"},
-      {{share_session_ended, share_leader_changed, share_accepted_before_processing}, "consumers.{g}.commit=sync"},
-      {{share_session_ended, share_leader_changed, share_lock_expired}, "consumers.{g}.commit=sync.record"},
-      {{share_commit_wait}, "consumers.{g}.commit=auto"},
-      {{share_delivery_limit}, "consumers.{g}.config.share.delivery.count.limit>10"},
-      {{share_offset_reset}, "consumers.{g}.config.share.auto.offset.reset=earliest"},
-      {{share_records_deleted}, "topics.{t}.config.retention.ms=-1"},
-      {{share_no_order}, "consumers.{g}.members=1"},
-      {{share_lock_limit}, "consumers.{g}.config.share.partition.max.record.locks>4000"},
-      {{share_group_too_slow, share_dead_member}, "consumers.{g}.members={2m}"},
-      {{share_group_too_slow}, "consumers.{g}.process={w/4}"},
-  };
-  return kRows;
-}
-
-// The changes that an engineer tries for a kind of symptom, whatever the states of the run were.
-constexpr std::pair<SymptomKind, std::string_view> kSymptomRows[] = {
-    {SymptomKind::duplicated, "consumers.{g}.commit=sync"},
-    {SymptomKind::duplicated, "consumers.{g}.deduplicate=id"},
-    {SymptomKind::aborted, "consumers.{g}.config.isolation.level=read_committed"},
-    {SymptomKind::latency, "producers.{p}.rate=await({10a})"},
-    {SymptomKind::skipped, "consumers.{g}.on.failure.backoff={backoff}"},
-    {SymptomKind::pause, "consumers.{several}.static=true"},
-    {SymptomKind::pause, "consumers.{eager}.config.partition.assignment.strategy=cooperative-sticky"},
-    {SymptomKind::pause, "consumers.{usual session}.config.group.protocol=consumer"},
-    {SymptomKind::outage, "consumers.{commits each record}.commit=sync"},
-    {SymptomKind::latency, "consumers.{commits each record}.commit=sync"},
-    {SymptomKind::outage, "producers.{p}.config.request.timeout.ms<5000"},
-    {SymptomKind::outage, "consumers={quiet topic}"},
-    {SymptomKind::latency, "consumers={quiet topic}"},
-    {SymptomKind::lag, "producers.{keyless}.partition=round_robin"},
-    {SymptomKind::lag, "consumers.{async}.commit=auto"},
-    {SymptomKind::errors, "consumers.{async}.commit=auto"},
-    {SymptomKind::latency, "producers.{p}.config.linger.ms>25"},
-    {SymptomKind::blocked, "producers.{p}.config.max.block.ms<5000"},
+// The changes that an engineer tries for a kind of symptom, whatever its cause is.
+constexpr SymptomFix kSymptomFixes[] = {
+    {SymptomKind::duplicated, Fix{{}, set(of::group, "commit", "sync")}},
+    {SymptomKind::duplicated, Fix{{}, set(of::group, "deduplicate", "id")}},
+    {SymptomKind::aborted, Fix{{}, set(of::group, "config.isolation.level", "read_committed")}},
+    {SymptomKind::latency,
+     Fix{{}, set(of::producer, "rate", to::ten_times_the_awaited_sends).only_if(when::awaits_each_send)}},
+    {SymptomKind::skipped, Fix{{},
+                               set(of::group, "on.failure.backoff", to::backoff_that_outlasts_failures)
+                                   .only_if(when::retries_during_failures)}},
+    {SymptomKind::pause, Fix{{}, set(of::group, "static", "true").only_if(when::has_several_members)}},
+    {SymptomKind::pause, Fix{{},
+                             set(of::group, "config.partition.assignment.strategy", "cooperative-sticky")
+                                 .only_if(when::has_several_members, when::uses_classic_protocol)}},
+    {SymptomKind::pause, Fix{{},
+                             set(of::group, "config.group.protocol", "consumer")
+                                 .only_if(when::has_several_members, when::has_default_session)}},
+    {SymptomKind::outage, Fix{{}, set(of::group, "commit", "sync").only_if(when::commits_each_record)}},
+    {SymptomKind::latency, Fix{{}, set(of::group, "commit", "sync").only_if(when::commits_each_record)}},
+    {SymptomKind::outage, Fix{{}, lower(of::producer, "config.request.timeout.ms", "5000")}},
+    {SymptomKind::outage,
+     Fix{{}, set(of::scenario, "consumers", to::own_group_for_busy_topics).only_if(when::has_quiet_topic)}.risks(
+         "risk.own-consumer", ChangePriority::first)},
+    {SymptomKind::latency,
+     Fix{{}, set(of::scenario, "consumers", to::own_group_for_busy_topics).only_if(when::has_quiet_topic)}.risks(
+         "risk.own-consumer", ChangePriority::first)},
+    {SymptomKind::lag, Fix{{}, set(of::producer, "partition", "round_robin").only_if(when::sticks_to_one_partition)}},
+    {SymptomKind::lag, Fix{{}, set(of::group, "commit", "auto").only_if(when::commits_asynchronously)}},
+    {SymptomKind::errors, Fix{{}, set(of::group, "commit", "auto").only_if(when::commits_asynchronously)}},
+    {SymptomKind::latency, Fix{{}, raise(of::producer, "config.linger.ms", "25")}},
+    {SymptomKind::blocked, Fix{{}, lower(of::producer, "config.max.block.ms", "5000")}},
 };
 
 // Each of these corrects a design that makes records wait, so that they can also expire or stay unsent.
-constexpr std::string_view kSlowDesignRows[] = {
-    "producers.{tiny transactions}.transaction.every=100 records",
-    "producers.{not sticky}.partition={by key}",
-    "producers.{p bootstrap}.bootstrap=all brokers",
-    "consumers.{g bootstrap}.bootstrap=all brokers",
-    "consumers.{batching}.config.max.poll.records>500",
+constexpr Fix kSlowDesignFixes[] = {
+    Fix{{}, set(of::writer_of_tiny_transactions, "transaction.every", "100 records")},
+    Fix{{}, set(of::producer, "partition", "{ others: hash }").only_if(when::bypasses_sticky_partitioner)},
+    Fix{{}, set(of::producer, "bootstrap", "all brokers").only_if(when::producer_lacks_bootstrap_broker)},
+    Fix{{}, set(of::group, "bootstrap", "all brokers").only_if(when::group_lacks_bootstrap_broker)},
+    Fix{{}, raise(of::group, "config.max.poll.records", "500").only_if(when::has_cost_for_each_poll)},
 };
 
-constexpr FixRow kSmallBuffer{{Cause::thin_link}, "producers.{p}.config.buffer.memory<2000000"};
+// A smaller buffer makes send() wait, so that no batch expires in it. That only moves the wait into the application,
+// so it is tried only for failed sends.
+constexpr Fix kSmallBuffer{{Cause::thin_link, Cause::slow_on_the_way, Cause::full_links,
+                            Cause::one_round_trip_at_a_time, Cause::quota_exceeded},
+                           lower(of::producer, "config.buffer.memory", "2000000")};
 
 // The usual fixes for a wait, and for sends that time out.
-constexpr FixRow kUsualRows[] = {
-    {{}, "cluster.config.{KRaft session}<3000", {}, "cluster.config.broker.heartbeat.interval.ms<500", kNeedsFault},
-    {{}, "cluster.config.{ZooKeeper session}<6000", {}, {}, kNeedsFault},
-    {{}, "consumers.{classic}.config.session.timeout.ms<6000", {}, kShortHeartbeat, kNeedsFault},
-    {{}, "topics.{t}.replication.factor>3", {}, {}, kNeedsFault},
-    {{}, kOneMoreReplica, {}, kOneMoreBroker, kNeedsFault},
-    {{}, "producers.{p}.config.linger.ms>100", {}, "producers.{p}.config.batch.size>262144"},
-    {{}, "producers.{p}.config.max.in.flight.requests.per.connection<5"},
-    {{}, kCompression},
-    {{}, kThrottle, {}, kThrottledReplicas, kNeedsFault},
+constexpr Fix kUsualFixes[] = {
+    Fix{{}, lower(of::cluster, "config.broker.session.timeout.ms", "3000").only_if(when::has_kraft_failover)}
+        .with(kFastBrokerHeartbeat)
+        .after_a_fault(),
+    Fix{{}, lower(of::cluster, "config.zookeeper.session.timeout.ms", "6000").only_if(when::uses_zookeeper)}
+        .after_a_fault(),
+    Fix{{}, lower(of::group, "config.session.timeout.ms", "6000").only_if(when::uses_classic_protocol)}
+        .with(kShortHeartbeat)
+        .after_a_fault(),
+    Fix{{}, raise(of::topic, "replication.factor", "3")}.after_a_fault(),
+    Fix{{}, kOneMoreReplica}.with(kOneMoreBroker).after_a_fault(),
+    Fix{{}, kOneMoreAssignedReplica}.with(kOneMoreBroker).after_a_fault(),
+    Fix{{}, raise(of::producer, "config.linger.ms", "100")}.with(raise(of::producer, "config.batch.size", "262144")),
+    Fix{{}, lower(of::producer, "config.max.in.flight.requests.per.connection", "5")},
+    Fix{{}, kCompression},
+    Fix{{}, kThrottle}.with(kThrottledReplicas).after_a_fault(),
 };
 
+std::vector<Fix> fixes_with_causes() {
+  std::vector<Fix> all;
+  for (const std::span<const Fix> section :
+       {replication_fixes(), producer_fixes(), consumer_fixes(), outage_fixes(), rebalance_fixes(), throughput_fixes()})
+    all.append_range(section);
+  return all;
+}
+
 }  // namespace
+}  // namespace fixes
 
-std::vector<FixRow> usual_rows(SymptomKind kind) {
-  using enum SymptomKind;
-  for (const SymptomKind waits : {outage, pause, lag, latency, blocked, failed, uncertain})
-    if (kind == waits) return {std::begin(kUsualRows), std::end(kUsualRows)};
-  return {};
+std::vector<Fix> all_fixes() {
+  std::vector<Fix> all = fixes::fixes_with_causes();
+  all.append_range(fixes::kUsualFixes);
+  all.push_back(fixes::kSmallBuffer);
+  for (const auto& [kind, fix] : fixes::kSymptomFixes) all.push_back(fix);
+  all.append_range(fixes::kSlowDesignFixes);
+  return all;
 }
 
-std::vector<FixRow> all_fix_rows() {
-  std::vector<FixRow> rows{std::from_range, cause_rows()};
-  rows.insert(rows.end(), std::begin(kUsualRows), std::end(kUsualRows));
-  rows.push_back(kSmallBuffer);
-  for (const auto& [symptom, set] : kSymptomRows) rows.push_back({{}, set});
-  for (const std::string_view set : kSlowDesignRows) rows.push_back({{}, set});
-  return rows;
-}
-
-std::vector<FixRow> rows_for(SymptomKind kind, Cause cause) {
-  std::vector<FixRow> rows;
-  for (const FixRow& row : cause_rows())
-    if (cause != Cause::unknown && std::ranges::contains(row.causes, cause)) rows.push_back(row);
-  for (const auto& [symptom, set] : kSymptomRows)
-    if (symptom == kind) rows.push_back({{}, set});
-  // A smaller buffer makes send() wait, so that no batch expires in it. That only moves a wait into the application.
-  using enum Cause;
-  for (const Cause slow : {thin_link, slow_on_the_way, full_links, one_round_trip_at_a_time, quota_exceeded})
-    if (cause == slow && kind == SymptomKind::failed) rows.push_back(kSmallBuffer);
+std::vector<Fix> fixes_for(SymptomKind kind, Cause cause) {
+  std::vector<Fix> chosen = fixes::fixes_with_causes();
+  std::erase_if(chosen, [&](const Fix& fix) { return !fix.is_for(cause); });
+  for (const auto& [symptom, fix] : fixes::kSymptomFixes)
+    if (symptom == kind) chosen.push_back(fix);
+  if (kind == SymptomKind::failed && fixes::kSmallBuffer.is_for(cause)) chosen.push_back(fixes::kSmallBuffer);
   if (severity_of(kind) == SymptomSeverity::delay || kind == SymptomKind::failed)
-    for (const std::string_view set : kSlowDesignRows) rows.push_back({{}, set});
-  return rows;
+    chosen.append_range(fixes::kSlowDesignFixes);
+  return chosen;
+}
+
+std::vector<Fix> usual_fixes(SymptomKind kind) {
+  using enum SymptomKind;
+  constexpr SymptomKind kWaits[] = {outage, pause, lag, latency, blocked, failed, uncertain};
+  if (!std::ranges::contains(kWaits, kind)) return {};
+  return {std::from_range, fixes::kUsualFixes};
 }
 
 }  // namespace kafkasim::sim

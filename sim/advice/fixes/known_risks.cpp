@@ -6,206 +6,235 @@
 #include <string>
 #include <utility>
 
-#include "sim/advice/fixes/design_values.hpp"
-#include "sim/advice/fixes/effective_settings.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/scenario/change/key_values.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// A pattern is the end of a path, followed by < (lowered), > (raised), = (any value) or =VALUE.
+// Selects changes by the last words of their paths, and by their direction or their value.
+struct ChangeFilter {
+  std::string_view key{};
+  Direction direction = Direction::none;  // none: any
+  std::string_view value{};               // empty: any
+};
+
+constexpr ChangeFilter any_value(std::string_view key) { return {key}; }
+constexpr ChangeFilter made_lower(std::string_view key) { return {key, Direction::lower}; }
+constexpr ChangeFilter made_higher(std::string_view key) { return {key, Direction::higher}; }
+constexpr ChangeFilter set_to(std::string_view key, std::string_view value) { return {key, Direction::none, value}; }
+
 struct RiskRow {
-  std::array<std::string_view, 5> patterns;
+  std::array<ChangeFilter, 5> changes;  // any of them
   std::string_view message;
   ChangePriority priority = ChangePriority::usual;
 };
 
 // The first row that matches applies.
 constexpr RiskRow kRiskRows[] = {
-    {{"broker.session.timeout.ms<", "zookeeper.session.timeout.ms<"}, "risk.false-failover", ChangePriority::last},
-    {{"broker.session.timeout.ms>", "zookeeper.session.timeout.ms>"}, "risk.late-failover"},
-    {{"session.timeout.ms<"}, "risk.false-rebalance"},
-    {{"session.timeout.ms>"}, "risk.late-rebalance"},
-    {{"max.poll.interval.ms>"}, "risk.hung-consumer"},
-    {{"max.poll.interval.ms<"}, "risk.slow-poll", ChangePriority::last},
-    {{"heartbeats=background"}, "risk.handler-heartbeats", ChangePriority::first},
-    {{"static=true"}, "risk.static", ChangePriority::first},
-    {{"static=false"}, "risk.dynamic", ChangePriority::last},
-    {{"replica.lag.time.max.ms<"}, "risk.isr-shrinks"},
-    {{"replica.lag.time.max.ms>"}, "risk.slow-follower", ChangePriority::last},
-    {{"request.timeout.ms<", "socket.timeout.ms<"}, "risk.early-retry"},
-    {{"delivery.timeout.ms>", "message.timeout.ms>", "max.block.ms>", "request.timeout.ms>", "socket.timeout.ms>"},
+    {{made_lower("broker.session.timeout.ms"), made_lower("zookeeper.session.timeout.ms")},
+     "risk.false-failover",
+     ChangePriority::last},
+    {{made_higher("broker.session.timeout.ms"), made_higher("zookeeper.session.timeout.ms")}, "risk.late-failover"},
+    {{made_lower("session.timeout.ms")}, "risk.false-rebalance"},
+    {{made_higher("session.timeout.ms")}, "risk.late-rebalance"},
+    {{made_higher("max.poll.interval.ms")}, "risk.hung-consumer"},
+    {{made_lower("max.poll.interval.ms")}, "risk.slow-poll", ChangePriority::last},
+    {{set_to("heartbeats", "background")}, "risk.handler-heartbeats", ChangePriority::first},
+    {{set_to("static", "true")}, "risk.static", ChangePriority::first},
+    {{set_to("static", "false")}, "risk.dynamic", ChangePriority::last},
+    {{made_lower("replica.lag.time.max.ms")}, "risk.isr-shrinks"},
+    {{made_higher("replica.lag.time.max.ms")}, "risk.slow-follower", ChangePriority::last},
+    {{made_lower("request.timeout.ms"), made_lower("socket.timeout.ms")}, "risk.early-retry"},
+    {{made_higher("delivery.timeout.ms"), made_higher("message.timeout.ms"), made_higher("max.block.ms"),
+      made_higher("request.timeout.ms"), made_higher("socket.timeout.ms")},
      "risk.late-error"},
-    {{"buffer.memory>", "queue.buffering.max.messages>", "queue.buffering.max.kbytes>"}, "risk.buffer"},
-    {{"buffer.memory<", "max.block.ms<", "on.queue.full=wait"}, "risk.backpressure", ChangePriority::last},
-    {{"transaction.timeout.ms<"}, "risk.early-abort"},
-    {{"transaction.timeout.ms>"}, "risk.late-abort"},
-    {{"isolation.level=read_committed"}, "risk.read-committed", ChangePriority::first},
-    {{"isolation.level=read_uncommitted"}, "risk.no-writes"},
-    {{"acks=all"}, "risk.acks-all", ChangePriority::first},
-    {{"acks=1"}, "risk.acks-1"},
-    {{"min.insync.replicas>"}, "risk.min-isr"},
-    {{"min.insync.replicas<"}, "risk.lower-min-isr", ChangePriority::last},
-    {{"unclean.leader.election.enable=false"}, "risk.offline", ChangePriority::first},
-    {{"replication.factor>"}, "risk.replicas", ChangePriority::first},
-    {{"controllers>", "zookeeper>"}, "risk.majority", ChangePriority::first},
-    {{"combined=false"}, "risk.dedicated-controllers"},
-    {{"flush.messages=1"}, "risk.fsync", ChangePriority::last},
-    {{"retention.ms=-1"}, "risk.disk", ChangePriority::last},
-    {{"retention.ms>", "retention.bytes>", "retention.bytes=-1"}, "risk.disk"},
-    {{"min.compaction.lag.ms>"}, "risk.compaction-lag"},
-    {{"retention.ms<", "retention.bytes<"}, "risk.retention"},
-    {{"partitions>"}, "risk.more-partitions"},
-    {{"partitions=1", "members=1"}, "risk.one-consumer", ChangePriority::last},
-    {{"key="}, "risk.key"},
-    {{"deduplicate="}, "risk.deduplicate", ChangePriority::last},
-    {{"commit=auto", "auto.commit.interval.ms<", "enable.auto.commit=true"}, "risk.auto-commit"},
-    {{"commit=sync", "commit=sync.record", "delivery=at_least_once", "enable.auto.offset.store=false",
-      "on.revoked=commit"},
+    {{made_higher("buffer.memory"), made_higher("queue.buffering.max.messages"),
+      made_higher("queue.buffering.max.kbytes")},
+     "risk.buffer"},
+    {{made_lower("buffer.memory"), made_lower("max.block.ms"), set_to("on.queue.full", "wait")},
+     "risk.backpressure",
+     ChangePriority::last},
+    {{made_lower("transaction.timeout.ms")}, "risk.early-abort"},
+    {{made_higher("transaction.timeout.ms")}, "risk.late-abort"},
+    {{set_to("isolation.level", "read_committed")}, "risk.read-committed", ChangePriority::first},
+    {{set_to("isolation.level", "read_uncommitted")}, "risk.no-writes"},
+    {{set_to("acks", "all")}, "risk.acks-all", ChangePriority::first},
+    {{set_to("acks", "1")}, "risk.acks-1"},
+    {{made_higher("min.insync.replicas")}, "risk.min-isr"},
+    {{made_lower("min.insync.replicas")}, "risk.lower-min-isr", ChangePriority::last},
+    {{set_to("unclean.leader.election.enable", "false")}, "risk.offline", ChangePriority::first},
+    {{made_higher("replication.factor")}, "risk.replicas", ChangePriority::first},
+    {{made_higher("controllers"), made_higher("zookeeper")}, "risk.majority", ChangePriority::first},
+    {{set_to("combined", "false")}, "risk.dedicated-controllers"},
+    {{set_to("flush.messages", "1")}, "risk.fsync", ChangePriority::last},
+    {{set_to("retention.ms", "-1")}, "risk.disk", ChangePriority::last},
+    {{made_higher("retention.ms"), made_higher("retention.bytes"), set_to("retention.bytes", "-1")}, "risk.disk"},
+    {{made_higher("min.compaction.lag.ms")}, "risk.compaction-lag"},
+    {{made_lower("retention.ms"), made_lower("retention.bytes")}, "risk.retention"},
+    {{made_higher("partitions")}, "risk.more-partitions"},
+    {{set_to("partitions", "1"), set_to("members", "1")}, "risk.one-consumer", ChangePriority::last},
+    {{any_value("key")}, "risk.key"},
+    {{any_value("deduplicate")}, "risk.deduplicate", ChangePriority::last},
+    {{set_to("commit", "auto"), made_lower("auto.commit.interval.ms"), set_to("enable.auto.commit", "true")},
+     "risk.auto-commit"},
+    {{set_to("commit", "sync"), set_to("commit", "sync.record"), set_to("delivery", "at_least_once"),
+      set_to("enable.auto.offset.store", "false"), set_to("on.revoked", "commit")},
      "risk.at-least-once"},
-    {{"resend.after=null"}, "risk.client-result", ChangePriority::first},
-    {{"group=null"}, "risk.stable-id", ChangePriority::first},
-    {{"group="}, "risk.own-id", ChangePriority::first},
-    {{"on.revoked=null"}, "risk.no-revocation-commit"},
-    {{"auto.offset.reset=earliest"}, "risk.earliest"},
-    {{"max.in.flight.requests.per.connection=1"}, "risk.one-request", ChangePriority::last},
-    {{"enable.idempotence=true"}, "risk.idempotence", ChangePriority::first},
-    {{"on.failure.then=", "on.failure=", "keep.polling="}, "risk.failed-record"},
-    {{"retries>"}, "risk.retries"},
-    {{"linger.ms<", "batch.size<"}, "risk.small-batches"},
-    {{"compression.type=lz4", "compression.type=zstd"}, "risk.compression"},
-    {{"max.message.bytes>", "max.request.size>", "message.max.bytes>"}, "risk.large-records"},
-    {{"workers.order=key"}, "risk.key-order"},
-    {{"workers="}, "risk.workers", ChangePriority::last},
-    {{"process=", "on.revoked=0s", "on.assigned=0s"}, "risk.faster-code", ChangePriority::last},
-    {{"network.clients=", "network.bandwidth=", "disk.fsync=", "disk.stalls="}, "risk.hardware", ChangePriority::last},
-    {{"rate="}, "risk.callbacks", ChangePriority::first},
-    {{"one_by_one=false", "between=0s"}, "risk.stop-all"},
-    {{"one_by_one=true", "next.when=", "between="}, "risk.slow-restart", ChangePriority::first},
-    {{"transaction.every="}, "risk.transaction-size"},
-    {{"delivery=transactional"}, "risk.transactions", ChangePriority::first},
-    {{"transactional.id="}, "risk.transactional-id", ChangePriority::first},
-    {{"heartbeat.interval.ms<", "metadata.max.age.ms<", "refresh.interval.ms<", "backoff.ms<"}, "risk.more-requests"},
-    {{"fetch.min.bytes<", "fetch.max.wait.ms<", "fetch.wait.max.ms<"}, "risk.more-requests"},
-    {{"max.poll.records<", "consume<"}, "risk.small-polls"},
-    {{"max.poll.records>", "consume>"}, "risk.large-polls", ChangePriority::first},
-    {{"linger.ms>", "batch.size>"}, "risk.large-batches"},
-    {{"max.in.flight.requests.per.connection>"}, "risk.retries"},
-    {{"max.in.flight.requests.per.connection<"}, "risk.fewer-requests"},
-    {{"timeline.throttle="}, "risk.throttle"},
-    {{"partition.assignment.strategy="}, "risk.assignor"},
-    {{"group.protocol=consumer"}, "risk.protocol"},
-    {{"partitioner=", "partition=", "partitioner.ignore.keys="}, "risk.partitioner"},
-    {{"on.failure.backoff="}, "risk.backoff"},
-    {{"lock.duration.ms=", "visibility.timeout="}, "risk.lock"},
-    {{"message.timestamp.type=LogAppendTime"}, "risk.append-time"},
-    {{"client.rack="}, "risk.follower-fetch"},
-    {{"racks=", "rack="}, "risk.zones", ChangePriority::first},
-    {{"disk.capacity="}, "risk.larger-disk", ChangePriority::last},
-    {{"assignment="}, "risk.reassignment", ChangePriority::first},
+    {{set_to("resend.after", "null")}, "risk.client-result", ChangePriority::first},
+    {{set_to("group", "null")}, "risk.stable-id", ChangePriority::first},
+    {{any_value("group")}, "risk.own-id", ChangePriority::first},
+    {{set_to("on.revoked", "null")}, "risk.no-revocation-commit"},
+    {{set_to("auto.offset.reset", "earliest")}, "risk.earliest"},
+    {{set_to("max.in.flight.requests.per.connection", "1")}, "risk.one-request", ChangePriority::last},
+    {{set_to("enable.idempotence", "true")}, "risk.idempotence", ChangePriority::first},
+    {{any_value("on.failure.then"), any_value("on.failure"), any_value("keep.polling")}, "risk.failed-record"},
+    {{made_higher("retries")}, "risk.retries"},
+    {{made_lower("linger.ms"), made_lower("batch.size")}, "risk.small-batches"},
+    {{set_to("compression.type", "lz4"), set_to("compression.type", "zstd")}, "risk.compression"},
+    {{made_higher("max.message.bytes"), made_higher("max.request.size"), made_higher("message.max.bytes")},
+     "risk.large-records"},
+    {{set_to("workers.order", "key")}, "risk.key-order"},
+    {{any_value("workers")}, "risk.workers", ChangePriority::last},
+    {{any_value("process"), set_to("on.revoked", "0s"), set_to("on.assigned", "0s")},
+     "risk.faster-code",
+     ChangePriority::last},
+    {{any_value("network.clients"), any_value("network.bandwidth"), any_value("disk.fsync"), any_value("disk.stalls")},
+     "risk.hardware",
+     ChangePriority::last},
+    {{any_value("rate")}, "risk.callbacks", ChangePriority::first},
+    {{set_to("one_by_one", "false"), set_to("between", "0s")}, "risk.stop-all"},
+    {{set_to("one_by_one", "true"), any_value("next.when"), any_value("between")},
+     "risk.slow-restart",
+     ChangePriority::first},
+    {{any_value("transaction.every")}, "risk.transaction-size"},
+    {{set_to("delivery", "transactional")}, "risk.transactions", ChangePriority::first},
+    {{any_value("transactional.id")}, "risk.transactional-id", ChangePriority::first},
+    {{made_lower("heartbeat.interval.ms"), made_lower("metadata.max.age.ms"), made_lower("refresh.interval.ms"),
+      made_lower("backoff.ms")},
+     "risk.more-requests"},
+    {{made_lower("fetch.min.bytes"), made_lower("fetch.max.wait.ms"), made_lower("fetch.wait.max.ms")},
+     "risk.more-requests"},
+    {{made_lower("max.poll.records"), made_lower("consume")}, "risk.small-polls"},
+    {{made_higher("max.poll.records"), made_higher("consume")}, "risk.large-polls", ChangePriority::first},
+    {{made_higher("linger.ms"), made_higher("batch.size")}, "risk.large-batches"},
+    {{made_higher("max.in.flight.requests.per.connection")}, "risk.retries"},
+    {{made_lower("max.in.flight.requests.per.connection")}, "risk.fewer-requests"},
+    {{any_value("timeline.throttle")}, "risk.throttle"},
+    {{any_value("partition.assignment.strategy")}, "risk.assignor"},
+    {{set_to("group.protocol", "consumer")}, "risk.protocol"},
+    {{any_value("partitioner"), any_value("partition"), any_value("partitioner.ignore.keys")}, "risk.partitioner"},
+    {{any_value("on.failure.backoff")}, "risk.backoff"},
+    {{any_value("lock.duration.ms"), any_value("visibility.timeout")}, "risk.lock"},
+    {{set_to("message.timestamp.type", "LogAppendTime")}, "risk.append-time"},
+    {{any_value("client.rack")}, "risk.follower-fetch"},
+    {{any_value("racks"), any_value("rack")}, "risk.zones", ChangePriority::first},
+    {{any_value("disk.capacity")}, "risk.larger-disk", ChangePriority::last},
+    {{any_value("assignment")}, "risk.reassignment", ChangePriority::first},
 };
 
 constexpr RiskRow kWeakenedGuarantees[] = {
-    {{"retries=0", "on.failure=ignore"}, "cost.no-retry"},
-    {{"key=none"}, "cost.no-key"},
-    {{"on.failure.then=skip", "auto.offset.reset=latest", "delivery=at_most_once"}, "cost.unprocessed"},
-    {{"replication.factor=1"}, "cost.no-replica"},
-    {{"replication.factor<"}, "cost.fewer-replicas"},
-    {{"security.protocol=PLAINTEXT", "security.inter.broker.protocol=PLAINTEXT"}, "cost.no-encryption"},
-    {{"flush.messages>"}, "cost.no-fsync"},
-    {{"cleanup.policy=delete"}, "cost.no-compaction"},
+    {{set_to("retries", "0"), set_to("on.failure", "ignore")}, "cost.no-retry"},
+    {{set_to("key", "none")}, "cost.no-key"},
+    {{set_to("on.failure.then", "skip"), set_to("auto.offset.reset", "latest"), set_to("delivery", "at_most_once")},
+     "cost.unprocessed"},
+    {{set_to("replication.factor", "1")}, "cost.no-replica"},
+    {{made_lower("replication.factor")}, "cost.fewer-replicas"},
+    {{set_to("security.protocol", "PLAINTEXT"), set_to("security.inter.broker.protocol", "PLAINTEXT")},
+     "cost.no-encryption"},
+    {{made_higher("flush.messages")}, "cost.no-fsync"},
+    {{set_to("cleanup.policy", "delete")}, "cost.no-compaction"},
 };
 
-// Returns '<' or '>' if the change lowers or raises a number, and '=' otherwise.
-char direction_of(const std::string& current, const std::string& value) {
-  if (!is_count(value) || value == current || value == "-1") return '=';
-  if (current == "-1") return '<';  // no limit
-  if (!is_count(current)) return '=';
-  return std::stoll(value) < std::stoll(current) ? '<' : '>';
+// Only a change from one count to another has a direction. The value -1 means that there is no limit.
+Direction direction_of(const Change& change, const Scenario& scenario) {
+  const std::string current = current_value(change.path(), scenario).value_or("");
+  const std::optional<std::int64_t> value = change.count();
+  if (!value || change.yaml() == current) return Direction::none;
+  if (current == "-1") return Direction::lower;
+  if (!is_count(current)) return Direction::none;
+  return *value < std::stoll(current) ? Direction::lower : Direction::higher;
 }
 
-char direction_of_set(const std::string& set, const Scenario& scenario) {
-  const std::size_t sign = set.find('=');
-  return direction_of(effective_value(set.substr(0, sign), scenario), set.substr(sign + 1));
-}
-
-// See ConfigChange::growth. A limit that is removed cannot be reached later.
-std::int64_t growth_of(const std::string& set, const Scenario& scenario) {
+// See Proposal::growth. A limit that is removed cannot be reached later.
+std::int64_t growth_of(const Change& change, const Scenario& scenario) {
   constexpr std::string_view kLimits[] = {
       "timeout.ms",         "max.block.ms",  "max.poll.interval.ms",   "retention.ms",        "retention.bytes",
       "retention.minutes",  "expiration.ms", "lag.time.max.ms",        "compaction.lag.ms",   "lock.duration.ms",
       "propagation.max.ms", "buffer.memory", "buffering.max.messages", "buffering.max.kbytes"};
   constexpr std::int64_t kMostGrowth = 100'000;
-  const std::string path = set.substr(0, set.find('='));
-  if (path == "cluster.disk.capacity" || path.ends_with(".visibility.timeout")) return 10;  // as in the fix table
-  const auto is_limit = [&](std::string_view name) { return path.ends_with(name); };
-  if (std::ranges::none_of(kLimits, is_limit) || direction_of_set(set, scenario) != '>') return 0;
-  const std::int64_t before = std::stoll(effective_value(path, scenario)),
-                     after = std::stoll(set.substr(path.size() + 1));
+  constexpr std::int64_t kGrowthOfSizes = 10;  // the table of fixes gives these keys ten times their value
+  const KeyPath& path = change.path();
+  if (path.ends_with_words("disk.capacity") || path.ends_with_words("visibility.timeout")) return kGrowthOfSizes;
+  const auto is_limit = [&](std::string_view name) { return path.ends_with_words(name); };
+  if (std::ranges::none_of(kLimits, is_limit) || direction_of(change, scenario) != Direction::higher) return 0;
+  const std::int64_t before = std::stoll(current_value(path, scenario).value()), after = change.count().value();
   return before > 0 ? std::min(kMostGrowth, (after - 1) / before + 1) : 0;
 }
 
-const RiskRow* risk_row(std::span<const RiskRow> rows, const std::string& set, const Scenario& scenario) {
-  if (set.empty()) return nullptr;
-  const std::string path = set.substr(0, set.find('='));
-  // A map of settings has the risk of its first one.
-  if (const std::size_t colon = set.find(": "); set.starts_with(path + "={ ") && path.ends_with(".config"))
-    return risk_row(rows,
-                    path + "." + set.substr(path.size() + 3, colon - path.size() - 3) + "=" +
-                        set.substr(colon + 2, set.find(',') - colon - 2),
-                    scenario);
-  const std::string directed = path + direction_of_set(set, scenario);
+const RiskRow* risk_row(std::span<const RiskRow> rows, const Change& change, const Scenario& scenario) {
+  const Direction direction = direction_of(change, scenario);
+  const auto selects = [&](const ChangeFilter& filter) {
+    return !filter.key.empty() && change.path().ends_with_words(filter.key) &&
+           (filter.direction == Direction::none || filter.direction == direction) &&
+           (filter.value.empty() || filter.value == change.yaml());
+  };
   for (const RiskRow& row : rows)
-    for (const std::string_view pattern : row.patterns)
-      for (const std::string& form : {set, directed, path + "="})
-        if (!pattern.empty() && ("." + form).ends_with("." + std::string{pattern})) return &row;
+    if (std::ranges::any_of(row.changes, selects)) return &row;
   return nullptr;
 }
 
-// A row of the fix table assumes the default, acks=all. No value of acks guarantees less than acks=0.
-bool replaces_acks_0(const std::string& set, const Scenario& scenario) {
-  const std::string path = set.substr(0, set.find('='));
-  return path.ends_with(".acks") && effective_value(path, scenario) == "0";
+// The table of fixes assumes the default, acks=all. No value of acks guarantees less than acks=0.
+bool replaces_acks_0(const Change& change, const Scenario& scenario) {
+  return change.path().setting() == "acks" && current_value(change.path(), scenario) == "0";
 }
 
 // These commits take the position of the polling thread, or the offset of any worker's record. Both can be ahead of
 // records that other workers have not finished.
-bool commits_unfinished_work(const std::string& set, const Scenario& scenario) {
+bool commits_unfinished_work(const Change& change, const Scenario& scenario) {
+  constexpr std::pair<std::string_view, std::string_view> kCommits[] = {
+      {"on.revoked", "commit"}, {"commit", "auto"}, {"commit", "sync.record"}, {"config.enable.auto.commit", "true"}};
+  const std::pair<std::string_view, std::string_view> given{change.path().key(), change.yaml()};
+  if (!std::ranges::contains(kCommits, given)) return false;
   for (const GroupSpec& group : scenario.consumers)
-    for (const char* commit :
-         {".on.revoked=commit", ".commit=auto", ".commit=sync.record", ".config.enable.auto.commit=true"}) {
-      if (set != "consumers." + group.name + commit) continue;
-      for (const MemberSpec& member : group.members)
-        if (member.workers.threads > 0) return true;
-    }
+    if (change.path().owner() == KeyOwner::group(group.name))
+      return std::ranges::any_of(group.members, [](const MemberSpec& member) { return member.workers.threads > 0; });
   return false;
+}
+
+// A change gets either a weakened guarantee or a risk from the tables.
+void add_risk_of_change(Proposal& proposal, const Scenario& scenario) {
+  const Change& change = proposal.change;
+  if (proposal.weakens_guarantee() && replaces_acks_0(change, scenario)) {
+    proposal.risks.push_back(std::exchange(proposal.weakened_guarantee, {}));
+  } else if (commits_unfinished_work(change, scenario)) {
+    proposal.weakened_guarantee = "cost.unfinished-commit";
+  } else if (const RiskRow* weakened = risk_row(kWeakenedGuarantees, change, scenario)) {
+    proposal.weakened_guarantee = weakened->message;
+  } else if (const RiskRow* row = risk_row(kRiskRows, change, scenario)) {
+    // The request that a consumer repeats is a fetch, which duplicates nothing.
+    const bool is_fetch = change.path().owner().kind == KeyOwner::Kind::group && row->message == "risk.early-retry";
+    proposal.risks.push_back(is_fetch ? "risk.early-refetch" : row->message);
+    proposal.priority = row->priority;
+  }
+}
+
+void add_risk_of_prerequisite(Proposal& proposal, const Scenario& scenario) {
+  const Change& second = *proposal.prerequisite;
+  proposal.growth = std::max(proposal.growth, growth_of(second, scenario));
+  if (second.path().ends_with_words("heartbeat.interval.ms")) return;  // it only fits the session timeout
+  const RiskRow* row = risk_row(kRiskRows, second, scenario);
+  if (row != nullptr && !std::ranges::contains(proposal.risks, row->message)) proposal.risks.push_back(row->message);
 }
 
 }  // namespace
 
-void add_known_risks(ConfigChange& change, const Scenario& scenario) {
-  change.direction = direction_of_set(change.set, scenario);
-  change.growth = std::max(growth_of(change.set, scenario), growth_of(change.prerequisite, scenario));
-  if (!change.tradeoff.empty() && replaces_acks_0(change.set, scenario)) {
-    change.risks.push_back(std::exchange(change.tradeoff, {}));
-  } else if (change.set.contains(kBusyGroupSuffix) && change.set.starts_with("consumers=")) {
-    change.risks.push_back("risk.own-consumer");
-    change.priority = ChangePriority::first;
-  } else if (commits_unfinished_work(change.set, scenario)) {
-    change.tradeoff = "cost.unfinished-commit";
-  } else if (const RiskRow* weakened = risk_row(kWeakenedGuarantees, change.set, scenario)) {
-    change.tradeoff = weakened->message;
-  } else if (const RiskRow* row = risk_row(kRiskRows, change.set, scenario)) {
-    change.risks.push_back(row->message);
-    change.priority = row->priority;
-  }
-  if (change.set.starts_with("consumers.") && change.risks == std::vector<std::string_view>{"risk.early-retry"})
-    change.risks = {"risk.early-refetch"};
-  if (change.already_set) change.tradeoff = {};
-  if (change.prerequisite.contains("heartbeat.interval.ms=")) return;  // it only fits the session
-  const RiskRow* second = risk_row(kRiskRows, change.prerequisite, scenario);
-  if (second != nullptr && (change.risks.empty() || change.risks.front() != second->message))
-    change.risks.push_back(second->message);
+void add_known_risks(Proposal& proposal, const Scenario& scenario) {
+  proposal.direction = direction_of(proposal.change, scenario);
+  proposal.growth = growth_of(proposal.change, scenario);
+  if (proposal.risks.empty()) add_risk_of_change(proposal, scenario);
+  if (proposal.is_already_set) proposal.weakened_guarantee = {};
+  if (proposal.prerequisite) add_risk_of_prerequisite(proposal, scenario);
 }
 
 }  // namespace kafkasim::sim

@@ -2,16 +2,15 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <ranges>
 #include <set>
 #include <string_view>
 
 #include "core/protocol/topic_settings.hpp"
-#include "sim/advice/fixes/effective_settings.hpp"
+#include "sim/advice/fixes/key_translation.hpp"
 #include "sim/advice/fixes/known_risks.hpp"
-#include "sim/advice/reruns/remedy.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/scenario/change/key_values.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
@@ -62,76 +61,76 @@ ConsumerConfig defaults_for(const ConsumerConfig& config) {
   return defaults;
 }
 
-class NonDefaultSettings {
- public:
-  explicit NonDefaultSettings(const Scenario& scenario) : scenario_{scenario} {}
-
-  std::vector<ConfigChange> resets_for(const Symptom& symptom) {
-    for (const ProducerSpec& producer : scenario_.producers)
-      if (matches_client(producer.name, symptom.client)) topics_.insert_range(producer.topics);
-    for (const GroupSpec& group : scenario_.consumers)
-      if (group.name == symptom.client) {
-        topics_.insert_range(group.topics);
-        const FailureSpec& failure = group.prototype.failure;
-        for (const RetryTopic& retry : failure.retry_topics) topics_.insert(retry.topic);
-        if (!failure.dead_letter.empty()) topics_.insert(failure.dead_letter);
-      }
-    const std::vector<std::string> topics{std::from_range, topics_};
-    for (const ProducerSpec& producer : scenario_.producers)
-      if (producer.pipeline.empty() && share_a_topic(producer.topics, topics))
-        add("producers." + without_instance(producer.name), setting_values(producer.config),
-            setting_values(defaults_for(producer.config)));
-    for (const GroupSpec& group : scenario_.consumers)
-      if (group.name == symptom.client && group.prototype.pipeline.name.empty())
-        add("consumers." + group.name, setting_values(group.prototype.config),
-            setting_values(defaults_for(group.prototype.config)));
-    const BrokerConfig broker = broker_defaults(scenario_.rules);
-    for (const TopicSpec& topic : scenario_.topics)
-      if (topics_.contains(topic.name))
-        add("topics." + topic.name, setting_values(topic.config), setting_values(topic_defaults(broker)));
-    add("cluster", setting_values(scenario_.cluster.config), setting_values(broker));
-    for (ConfigChange& change : changes_) add_known_risks(change, scenario_);
-    return std::move(changes_);
+// The topics that the client writes or reads, with those for its failed records.
+std::vector<std::string> topics_of_client(const std::string& client, const Scenario& scenario) {
+  std::set<std::string> topics;
+  for (const ProducerSpec& producer : scenario.producers)
+    if (matches_client(producer.name, client)) topics.insert_range(producer.topics);
+  for (const GroupSpec& group : scenario.consumers) {
+    if (group.name != client) continue;
+    topics.insert_range(group.topics);
+    const FailureSpec& failure = group.prototype.failure;
+    for (const RetryTopic& retry : failure.retry_topics) topics.insert(retry.topic);
+    if (!failure.dead_letter.empty()) topics.insert(failure.dead_letter);
   }
+  return {std::from_range, topics};
+}
 
- private:
-  void add(const std::string& owner, const SettingValues& values, const SettingValues& defaults) {
-    for (const auto& [name, value] : values) {
-      const auto found =
-          std::ranges::find_if(defaults, [&, &wanted = name](const auto& setting) { return setting.first == wanted; });
-      const bool is_guarantee = std::ranges::contains(kGuaranteeSettings, name);
-      if (is_guarantee || found == defaults.end() || found->second == value) continue;
-      if (only_delays_a_check(name, value, found->second)) continue;
-      std::string set = owner + ".config." + name + "=" + found->second;
-      if (!follow_timeline(set, scenario_)) continue;
-      const bool known = std::ranges::any_of(changes_, [&](const ConfigChange& change) { return change.set == set; });
-      if (!known) changes_.push_back({std::move(set), {}, false, true});
-    }
+std::vector<Change> resets_of(const KeyOwner& owner, const SettingValues& values, const SettingValues& defaults) {
+  std::vector<Change> resets;
+  for (const auto& [name, value] : values) {
+    const auto usual = std::ranges::find(defaults, name, &SettingValues::value_type::first);
+    if (usual == defaults.end() || usual->second == value) continue;
+    if (std::ranges::contains(kGuaranteeSettings, name) || only_delays_a_check(name, value, usual->second)) continue;
+    resets.emplace_back(path_of_setting(owner, name), usual->second);
   }
+  return resets;
+}
 
-  const Scenario& scenario_;
-  std::set<std::string> topics_;
-  std::vector<ConfigChange> changes_;
-};
+std::vector<Change> resets_around(const std::string& client, const Scenario& scenario) {
+  const std::vector<std::string> topics = topics_of_client(client, scenario);
+  const BrokerConfig broker = broker_defaults(scenario.rules);
+  std::vector<Change> resets;
+  const auto add = [&](const KeyOwner& owner, const auto& config, const auto& defaults) {
+    resets.append_range(resets_of(owner, setting_values(config), setting_values(defaults)));
+  };
+  for (const ProducerSpec& producer : scenario.producers)
+    if (producer.pipeline.empty() && share_a_topic(producer.topics, topics))
+      add(KeyOwner::producer(without_instance(producer.name)), producer.config, defaults_for(producer.config));
+  for (const GroupSpec& group : scenario.consumers)
+    if (group.name == client && group.prototype.pipeline.name.empty())
+      add(KeyOwner::group(group.name), group.prototype.config, defaults_for(group.prototype.config));
+  for (const TopicSpec& topic : scenario.topics)
+    if (std::ranges::contains(topics, topic.name))
+      add(KeyOwner::topic(topic.name), topic.config, topic_defaults(broker));
+  add(KeyOwner::cluster(), scenario.cluster.config, broker);
+  return resets;
+}
 
 }  // namespace
 
-std::vector<ConfigChange> resets_to_defaults(const Symptom& symptom, const Scenario& scenario) {
-  return NonDefaultSettings{scenario}.resets_for(symptom);
+std::vector<Proposal> resets_to_defaults(const Symptom& symptom, const Scenario& scenario) {
+  std::vector<Proposal> proposals;
+  for (const Change& reset : resets_around(symptom.client, scenario)) {
+    const std::optional<Change> change = for_timeline(reset, scenario);
+    // The instances of a producer have the same settings.
+    if (!change || std::ranges::contains(proposals, *change, &Proposal::change)) continue;
+    proposals.push_back({.change = *change, .restores_default = true});
+    add_known_risks(proposals.back(), scenario);
+  }
+  return proposals;
 }
 
-Explanation cause_of_setting(const Remedy& remedy, const Scenario& scenario) {
-  const std::string& set = remedy.change.set;
-  const std::optional<SettingPath> path = changed_setting(set);
-  if (!path) return {};  // the change is to a timeline entry
-  const std::size_t sign = set.find('=');
+Explanation cause_of_setting(const Change& reset, const Scenario& scenario) {
+  const KeyPath& path = reset.path();
+  if (path.setting().empty()) return {};  // the change is to a timeline entry
   return {.cause = Cause::setting_of_its_own,
           .steps = {{"reason.own-setting",
-                     {{"setting", path->setting},
-                      {"owner", path->name.empty() ? path->owner : path->name},
-                      {"value", effective_value(set.substr(0, sign), scenario)},
-                      {"default", set.substr(sign + 1)},
-                      {"meaning", setting_doc(section_at(*path, scenario), path->setting)}}}}};
+                     {{"setting", path.setting()},
+                      {"owner", path.owner().name.empty() ? "cluster" : path.owner().name},
+                      {"value", current_value(path, scenario).value_or("")},
+                      {"default", reset.yaml()},
+                      {"meaning", setting_doc(section_at(path, scenario), path.setting())}}}}};
 }
 
 }  // namespace kafkasim::sim

@@ -5,6 +5,9 @@
 #include <fmt/format.h>
 
 #include "sim/advice/judge/measured_text.hpp"
+#include "sim/advice/symptoms/expectation_symptom.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/advice/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -77,8 +80,7 @@ std::string time_lag_cause(const Scenario& scenario, const Result& result, const
 
 std::string failure_cause(const Scenario& scenario, const Result& result, std::size_t expectation) {
   const Symptom symptom = expectation_symptom(result, expectation);
-  ParseError error;
-  const std::optional<Line> parsed = parse_line(result.expectations[expectation].text, error);
+  const std::shared_ptr<const Line>& parsed = result.expectations[expectation].condition;
   if (!parsed) return symptom_cause(result, symptom);
   const Expression& metric = first_metric(parsed->comparison.left);
   if (const StoryLine* line = first_counted_event(result, metric))

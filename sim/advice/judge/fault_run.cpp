@@ -7,7 +7,7 @@
 #include "core/protocol/config.hpp"
 #include "sim/advice/judge/failure_cause.hpp"
 #include "sim/advice/judge/measured_text.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/record/result/table/measurements.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
@@ -49,8 +49,7 @@ std::map<std::string, std::int64_t> aborted_unsent(const Scenario& variant, cons
 }
 
 std::int64_t value_above_bound(const ExpectationResult& check) {
-  ParseError error;
-  const std::optional<Line> line = parse_line(check.text, error);
+  const std::shared_ptr<const Line>& line = check.condition;
   const bool is_bound = line && (line->comparison.op == Operator::less || line->comparison.op == Operator::less_equal);
   return is_bound && check.measured.is_number() ? check.measured.number / check.measured.divisor : 0;
 }
@@ -66,7 +65,7 @@ FaultRun run_fault(const Scenario& variant, std::uint64_t seed, const JudgedGoal
   watch.story = explains;
   watch.observer = observer;
   watch.go_on = [&](std::uint64_t, Instant now) { return host.go_on(now); };
-  const std::optional<Result> result = run_recorded(scenario, watch);
+  const std::optional<Result> result = run_scenario(scenario, watch);
   if (!result) return {false, explains, seed};
   FaultRun run{true, explains, seed, {}, figure_values(*result), result->warnings, idle_entries(variant, *result)};
   run.aborted_unsent = aborted_unsent(variant, *result);
@@ -83,10 +82,12 @@ FaultRun run_fault(const Scenario& variant, std::uint64_t seed, const JudgedGoal
     for (std::size_t line = 0; line < variant.expect.size(); ++line)
       if (variant.expect[line].place.line == check.line && variant.expect[line].text == check.text)
         run.failures.push_back({goals.of_lines[line], check.text, measured,
-                                explains ? failure_cause(variant, *result, i) : "", value_above_bound(check)});
+                                explains ? failure_cause(variant, *result, i) : "", value_above_bound(check),
+                                check.condition});
     if (run.failures.size() > earlier) continue;
     const std::string place = check.line > 0 ? "in line " + std::to_string(check.line) : check.text;
-    run.failures.push_back({goals.of_timeline, check.text, "The check " + place + " fails. " + measured, ""});
+    run.failures.push_back(
+        {goals.of_timeline, check.text, "The check " + place + " fails. " + measured, "", 0, check.condition});
   }
   return run;
 }

@@ -5,12 +5,14 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "sim/record/result/warnings/run_warning.hpp"
 #include "sim/run/figures/figure.hpp"
+#include "sim/scenario/expression/expression.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -27,7 +29,8 @@ struct JudgeHost {
 struct FailedCondition {
   std::size_t goal = 0;
   std::string condition, measured, cause;
-  std::int64_t excess = 0;  // the measured value, if the condition is an upper bound of it
+  std::int64_t excess = 0;               // the measured value, if the condition is an upper bound of it
+  std::shared_ptr<const Line> parsed{};  // `condition`; null for a default goal and for alternatives
 };
 
 struct FaultRun {

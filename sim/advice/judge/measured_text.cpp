@@ -26,7 +26,8 @@ constexpr std::pair<std::string_view, std::string_view> kMetricLabels[] = {
 std::string unlisted_metric_label(const Expression& expression) {
   if (expression.kind == Expression::Kind::function && (expression.text == "max" || expression.text == "count")) {
     const std::string label = unlisted_metric_label(expression.children.front());
-    return label.empty() || expression.text == "count" ? label : label + (label.starts_with("age") ? ", max" : ", peak");
+    return label.empty() || expression.text == "count" ? label
+                                                       : label + (label.starts_with("age") ? ", max" : ", peak");
   }
   for (const auto& [metric, label] : kMetricLabels)
     if (expression.kind == Expression::Kind::name && expression.text == metric) return std::string{label};
@@ -65,8 +66,7 @@ std::string metric_subject(const Expression& metric) {
 
 std::string measured_text(const Result& result, const ExpectationResult& check) {
   if (check.miss) return Message{"warning.missed", {{"text", check.text}, {"reason", check.miss->text()}}}.sentence();
-  ParseError error;
-  const std::optional<Line> line = parse_line(check.text, error);
+  const std::shared_ptr<const Line>& line = check.condition;
   if (!line) return "The measured value is " + check.value + ".";
   const Expression& left = line->comparison.left;
   const std::string subject = metric_subject(first_metric(left)), value = check_value_text(check, line->comparison);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/advice/reruns/prevention.hpp"
+#include "sim/advice/symptoms/run_totals.hpp"
 #include "sim/advice/symptoms/timeline_entries.hpp"
 #include "sim/common/text/number_format.hpp"
 
@@ -91,7 +93,7 @@ class BlameReport {
   Message value_without(std::string_view id, const EntrySet& entries, const EntryTrial& trial) const {
     const Message left = amount_message(symptom_.kind, *trial.remaining);
     return about(id, entries)
-        .set({"metric", symptom_.metric})
+        .set({"metric", symptom_.metric.expression()})
         .set({"before", amount_message(symptom_.kind, baseline_)})
         .set({"left", left})
         .set({"value", trial.expectation_value.empty() ? left.text() : trial.expectation_value});
@@ -114,12 +116,12 @@ class BlameReport {
     if (trial.removes_symptom && !trial.has_side_effects) blame_.needed.push_back(texts(alone).front());
     // Any change of a run moves a count a little, so an entry that is not blamed must do more.
     const std::int64_t notable = is_time(symptom_.kind) ? baseline_ / 5 : baseline_ / 2;
-    const bool has_value = !symptom_.metric.empty() || !trial.expectation_value.empty();
+    const bool has_value = symptom_.metric || !trial.expectation_value.empty();
     if (symptom_.expectation ? trial.removes_symptom : *trial.remaining == 0)
       sufficient_.insert(effect.entry);
     else if (effect.kind == EntryEffect::Kind::moves && baseline_ - *trial.remaining > (blamed ? 0 : notable))
       blame_.statements.push_back(value_without("why.falls", alone, trial));
-    else if (effect.kind == EntryEffect::Kind::none && blamed && !symptom_.metric.empty())
+    else if (effect.kind == EntryEffect::Kind::none && blamed && symptom_.metric)
       blame_.statements.push_back(value_without("why.no-effect", alone, trial));
     else if ((blamed || is_fault) && has_value)
       other_faults_.push_back(value_without("why.without", alone, trial));
@@ -135,6 +137,31 @@ class BlameReport {
   std::set<EntrySet> reported_;
   bool lacks_a_fault_ = false;  // the rerun without one of them did not finish
 };
+
+EntryTrial trial_of(const Symptom& symptom, const Result& before, const WhatIfRun& after) {
+  if (after.unfinished) return {};
+  const auto is_near = [](std::int64_t from, std::int64_t to) { return std::abs(to - from) <= from / 10; };
+  EntryTrial trial{
+      .remaining = after.remaining,
+      .removes_symptom = is_prevented(symptom, symptom.baseline, after),
+      .has_side_effects = reads_nothing(symptom, after.result) || keeps_a_problem(symptom, before, after.result),
+      .expectation_value = expectation_value(after.result, symptom)};
+  trial.is_similar =
+      symptom.baseline > 0 && !trial.removes_symptom && is_near(symptom.baseline, after.remaining) &&
+      is_near(total_pause(before, symptom.client).count(), total_pause(after.result, symptom.client).count());
+  return trial;
+}
+
+// Returns one trial for each set of entries. Beyond the budget, the runs count as unfinished.
+std::vector<EntryTrial> try_without(Reruns& reruns, const std::vector<EntrySet>& removals) {
+  std::vector<Rerun> requests(reruns.plan.affordable(removals.size(), *reruns.before), reruns.without_change());
+  for (std::size_t i = 0; i < requests.size(); ++i) requests[i].without = removals[i];
+  std::vector<EntryTrial> trials;
+  for (const WhatIfRun* after : reruns.get_all(requests))
+    trials.push_back(trial_of(reruns.symptom, *reruns.before, *after));
+  trials.resize(removals.size());
+  return trials;
+}
 
 std::vector<std::size_t> suspects_of(const Reruns& reruns, const Finding& finding) {
   const Result& before = *reruns.before;

@@ -2,15 +2,25 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "sim/advice/reruns/remedy.hpp"
+#include "sim/advice/reruns/reruns.hpp"
 
 namespace kafkasim::sim {
 
 using EntrySet = std::set<std::size_t>;  // indices into Scenario::timeline
+
+/// The outcome of a run without some timeline entries.
+struct EntryTrial {
+  std::optional<std::int64_t> remaining{};  // the symptom's metric; none if the run did not finish
+  bool removes_symptom = false;             // as a fix would have to
+  bool has_side_effects = false;            // another serious problem occurs, or a group receives nothing
+  std::string expectation_value{};          // of the symptom's expectation
+  bool is_similar = false;                  // the metric and the sum of the pauses differ by less than a tenth
+};
 
 /// What the reruns show about one timeline entry.
 struct EntryEffect {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/protocol/metadata_records.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
@@ -44,6 +45,15 @@ TargetKinds similar_targets(const Scenario& scenario) {
 std::size_t place_of_target(const std::string& text, const std::vector<std::string>& names) {
   const auto is_named = [&](const std::string& name) { return text == name || text.ends_with(" " + name); };
   return static_cast<std::size_t>(std::ranges::find_if(names, is_named) - names.begin());
+}
+
+bool names_target(const Line& line, const std::string& target) {
+  for (const Expression* expression : expressions_in(line)) {
+    if (expression->text == target || expression->value.text == target) return true;
+    for (const Argument& argument : expression->arguments)
+      if ((" " + joined(argument.words, " ") + " ").contains(" " + target + " ")) return true;
+  }
+  return false;
 }
 
 void shift_in_node(Node& node, const TargetKinds& kinds, std::size_t shift) {
@@ -104,11 +114,11 @@ std::set<std::string> fault_targets(const Scenario& scenario, const Result& resu
   return targets;
 }
 
-std::size_t count_target_shifts(const Scenario& scenario, const std::string& expectation) {
+std::size_t count_target_shifts(const Scenario& scenario, const Line* expectation) {
   const TargetKinds kinds = similar_targets(scenario);
   for (const auto& [kind, names] : kinds)
     for (const std::string& name : names)
-      if (expectation.contains(name)) return 0;
+      if (expectation != nullptr && names_target(*expectation, name)) return 0;
   std::size_t most = 1;
   for (const Entry& entry : scenario.timeline)
     for (const Target& target : entry.targets)

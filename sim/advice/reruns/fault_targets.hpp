@@ -24,8 +24,8 @@ std::set<std::string> fault_targets(const Scenario& scenario, const Result& resu
                                     const HostRoles& roles);
 
 /// The number of shifts that bring the faults to other targets. It is 0 if no fault names one of several, or if the
-/// text of the judged `expectation` names a target, because it then makes no claim about the others.
-std::size_t count_target_shifts(const Scenario& scenario, const std::string& expectation);
+/// judged `expectation` names a target, because it then makes no claim about the others. It may be null.
+std::size_t count_target_shifts(const Scenario& scenario, const Line* expectation);
 
 /// Replaces each target with the one that comes `shift` places later among its kind. All entries move alike, so those
 /// with the same target still have the same one.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/advice/reruns/prefix_snapshot.hpp"
+#include "sim/advice/reruns/prevention.hpp"
 #include "sim/advice/reruns/rerun_metric.hpp"
 #include "sim/advice/reruns/what_if_run.hpp"
 #include "sim/advice/symptoms/timeline_entries.hpp"
@@ -69,7 +70,7 @@ class EdgeSearch {
 
 std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
                                              const std::vector<std::string>& needed, Instant symptom_time) {
-  const std::optional<Scenario> scenario = load_rerun(plan, {"", "", plan.seed});
+  const std::optional<Scenario> scenario = load_rerun(plan, {.seed = plan.seed});
   const std::optional<std::size_t> fault = scenario ? last_fault(*scenario, needed, symptom_time) : std::nullopt;
   if (!fault) return std::nullopt;
   const Entry& entry = scenario->timeline[*fault];

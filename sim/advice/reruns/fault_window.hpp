@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/advice/reruns/remedy.hpp"
+#include "sim/advice/reruns/rerun_plan.hpp"
 
 namespace kafkasim::sim {
 

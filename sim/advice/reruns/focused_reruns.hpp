@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/advice/reruns/remedy.hpp"
+#include "sim/advice/reruns/reruns.hpp"
 
 namespace kafkasim::sim {
 

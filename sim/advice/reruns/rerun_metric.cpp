@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "sim/advice/reruns/measured_period.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
 #include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -10,12 +14,13 @@
 namespace kafkasim::sim {
 namespace {
 
-// In an expression, {c} is the client, {p} the finding's partition, {t} its topic, {e} its error or exception, and
-// {end} the end of its time.
 struct MetricRow {
   SymptomKind kind;
-  std::string_view expression;
-  FindingType finding{};  // the only type that the row applies to
+  std::string_view name;  // as in RerunMetric
+  /// A format for fmt. The partition, the topic and the error are those of the finding. {end} is a time scope for the
+  /// end of the traffic, if the finding is about that time.
+  std::string_view call;
+  FindingType finding{};  // if set, the only type that the row applies to
 };
 
 // The counts of a kind come from the table of figures. These rows add the metrics that are no figure, and those that
@@ -23,132 +28,91 @@ struct MetricRow {
 // not fit the client is left out. The wait of a record ends with its processing, because a change can make poll()
 // return a record earlier that is then processed just as late.
 constexpr MetricRow kMetricRows[] = {
-    {SymptomKind::lost, "not_mirrored()"},
-    {SymptomKind::failed, "lost_unacked({c})"},
-    {SymptomKind::removed, "removed({c})"},
-    {SymptomKind::skipped, "not_mirrored()"},
-    {SymptomKind::reordered, "out_of_order({c}, key)", FindingType::key_order},
-    {SymptomKind::reordered, "out_of_order({c}, producer)", FindingType::producer_order},
-    {SymptomKind::reordered, "out_of_order({c})"},
-    {SymptomKind::duplicated, "aborted_reads({c}-group)", FindingType::from_aborted},
-    {SymptomKind::duplicated, "mirror_duplicates()"},
-    {SymptomKind::errors, "exceptions({c}, {e})"},
-    {SymptomKind::errors, "errors({c}, {e})"},
-    {SymptomKind::errors, "batch_splits({c})"},
-    {SymptomKind::errors, "exceptions({c})"},
-    {SymptomKind::retained, "in_log({t})"},
-    {SymptomKind::diverged, "diverged()"},
+    {SymptomKind::lost, "not_mirrored", "not_mirrored()"},
+    {SymptomKind::failed, "lost_unacked", "lost_unacked({client})"},
+    {SymptomKind::removed, "removed", "removed({client})"},
+    {SymptomKind::skipped, "not_mirrored", "not_mirrored()"},
+    {SymptomKind::reordered, "out_of_order", "out_of_order({client}, key)", FindingType::key_order},
+    {SymptomKind::reordered, "out_of_order", "out_of_order({client}, producer)", FindingType::producer_order},
+    {SymptomKind::reordered, "out_of_order", "out_of_order({client})"},
+    {SymptomKind::duplicated, "aborted_reads", "aborted_reads({client}-group)", FindingType::from_aborted},
+    {SymptomKind::duplicated, "mirror_duplicates", "mirror_duplicates()"},
+    {SymptomKind::errors, "exceptions", "exceptions({client}, {error})"},
+    {SymptomKind::errors, "errors", "errors({client}, {error})"},
+    {SymptomKind::errors, "batch_splits", "batch_splits({client})"},
+    {SymptomKind::errors, "exceptions", "exceptions({client})"},
+    {SymptomKind::retained, "in_log", "in_log({topic})"},
+    {SymptomKind::diverged, "diverged", "diverged()"},
 
-    {SymptomKind::outage, "latency({c}, max)", FindingType::produce_max},
-    {SymptomKind::outage, "time_to_processed({c}, max)", FindingType::end_to_end_max},
-    {SymptomKind::outage, "first_delivery({c}, max)", FindingType::end_to_end_max},
-    {SymptomKind::outage, "partition_gap({c})"},
-    {SymptomKind::outage, "gap({c})"},
-    {SymptomKind::outage, "failover_time({c})"},
-    {SymptomKind::pause, "longest(state({c}) != Stable)", FindingType::long_rebalance},
-    {SymptomKind::pause, "rebalance_pause({c})"},
-    {SymptomKind::lag, "max(committed_lag({c}))", FindingType::peak_lag},
-    {SymptomKind::lag, "max(lag({c}))", FindingType::max_lag},
-    {SymptomKind::lag, "max(lag({c}))", FindingType::max_backlog},
-    {SymptomKind::lag, "unread({c}){end}", FindingType::unread},
-    {SymptomKind::lag, "committed_lag({c}){end}"},
-    {SymptomKind::lag, "unread({c})"},
-    {SymptomKind::latency, "time_to_processed({c}, max)", FindingType::processed_late},
-    {SymptomKind::latency, "latency({c}, p50)", FindingType::produce_median},
-    {SymptomKind::latency, "latency({c}, max)", FindingType::produce_max},
-    {SymptomKind::latency, "time_to_processed({c}, p50)", FindingType::end_to_end_median},
-    {SymptomKind::latency, "time_to_processed({c}, max)", FindingType::end_to_end_max},
-    {SymptomKind::latency, "first_delivery({c}, p50)", FindingType::end_to_end_median},
-    {SymptomKind::latency, "first_delivery({c}, max)", FindingType::end_to_end_max},
-    {SymptomKind::latency, "latency({c}, p99)"},
-    {SymptomKind::latency, "time_to_processed({c}, p99)"},
-    {SymptomKind::latency, "first_delivery({c}, p99)"},
-    {SymptomKind::blocked, "blocked({c}, max)"},
-    {SymptomKind::blocked, "partition_gap({c})"},
-    {SymptomKind::controller, "longest(not controller_ready())"},
-    {SymptomKind::controller, "longest(controller() == none)"},
-    {SymptomKind::reassignment, "longest(count(adding({p})) > 0)"},
-    {SymptomKind::reassignment, "longest(count(removing({p})) > 0)"},
+    {SymptomKind::outage, "latency", "latency({client}, max)", FindingType::produce_max},
+    {SymptomKind::outage, "time_to_processed", "time_to_processed({client}, max)", FindingType::end_to_end_max},
+    {SymptomKind::outage, "first_delivery", "first_delivery({client}, max)", FindingType::end_to_end_max},
+    {SymptomKind::outage, "partition_gap", "partition_gap({client})"},
+    {SymptomKind::outage, "gap", "gap({client})"},
+    {SymptomKind::outage, "failover_time", "failover_time({client})"},
+    {SymptomKind::pause, "state", "longest(state({client}) != Stable)", FindingType::long_rebalance},
+    {SymptomKind::pause, "rebalance_pause", "rebalance_pause({client})"},
+    {SymptomKind::lag, "committed_lag", "max(committed_lag({client}))", FindingType::peak_lag},
+    {SymptomKind::lag, "lag", "max(lag({client}))", FindingType::max_lag},
+    {SymptomKind::lag, "lag", "max(lag({client}))", FindingType::max_backlog},
+    {SymptomKind::lag, "unread", "unread({client}){end}", FindingType::unread},
+    {SymptomKind::lag, "committed_lag", "committed_lag({client}){end}"},
+    {SymptomKind::lag, "unread", "unread({client})"},
+    {SymptomKind::latency, "time_to_processed", "time_to_processed({client}, max)", FindingType::processed_late},
+    {SymptomKind::latency, "latency", "latency({client}, p50)", FindingType::produce_median},
+    {SymptomKind::latency, "latency", "latency({client}, max)", FindingType::produce_max},
+    {SymptomKind::latency, "time_to_processed", "time_to_processed({client}, p50)", FindingType::end_to_end_median},
+    {SymptomKind::latency, "time_to_processed", "time_to_processed({client}, max)", FindingType::end_to_end_max},
+    {SymptomKind::latency, "first_delivery", "first_delivery({client}, p50)", FindingType::end_to_end_median},
+    {SymptomKind::latency, "first_delivery", "first_delivery({client}, max)", FindingType::end_to_end_max},
+    {SymptomKind::latency, "latency", "latency({client}, p99)"},
+    {SymptomKind::latency, "time_to_processed", "time_to_processed({client}, p99)"},
+    {SymptomKind::latency, "first_delivery", "first_delivery({client}, p99)"},
+    {SymptomKind::blocked, "blocked", "blocked({client}, max)"},
+    {SymptomKind::blocked, "partition_gap", "partition_gap({client})"},
+    {SymptomKind::controller, "controller_ready", "longest(not controller_ready())"},
+    {SymptomKind::controller, "controller", "longest(controller() == none)"},
+    {SymptomKind::reassignment, "adding", "longest(count(adding({partition})) > 0)"},
+    {SymptomKind::reassignment, "removing", "longest(count(removing({partition})) > 0)"},
 };
 
-// A time as a scenario writes it, rounded down to a millisecond.
-std::string written_time(Instant at) {
-  const std::int64_t millis = (at - kStart) / 1ms;
-  return millis % 1000 == 0 ? std::to_string(millis / 1000) + "s" : std::to_string(millis) + "ms";
-}
-
-// The time from which a wait or a lag is measured: the first fault. Without a fault before it, a group's problem is
-// measured from its own start, so that the start-up of the group cannot take its place.
-Instant measured_from(const Scenario& scenario, const Result& result, const Symptom& symptom) {
-  if (!symptom.finding) return kStart;
-  const Finding& finding = *symptom.finding;
-  if (symptom.number > 0) return finding.from;
-  Instant first = kNever;
-  for (std::size_t i = 0; i < result.timeline.size(); ++i)
-    if (const Verb& verb = scenario.timeline[i].verb(); !verb.only_observes && !verb.harmless)
-      first = std::min(first, result.timeline[i].at.value_or(kNever));
-  const bool statistic = finding.scope == Finding::Scope::median || finding.scope == Finding::Scope::p99;
-  if (first <= finding.to || (statistic && first != kNever)) return first;
-  // The table's longest wait covers all records after the start-up, so a rerun must not leave out the early ones.
-  if (const StartUpFigures* start_up = find_figures(result.start_ups, symptom.client);
-      start_up != nullptr && start_up->kind == StartUpFigures::Kind::none &&
-      finding.type() == FindingType::end_to_end_max)
-    return kStart;
-  return statistic || find_figures(result.delivery, symptom.client) == nullptr ? kStart : finding.from;
-}
-
-// The part of the run in which the reruns measure a wait. It leaves out the client's earlier and later episodes that
-// other faults have caused, because the longest of those would hide the effect of a change on the explained one.
-Span measured_period(const Result& result, const Symptom& symptom, Instant from) {
-  Span period{from, kNever};
-  if (!symptom.finding) return period;
-  if (symptom.number > 0) return {from, later(symptom.finding->to, 1s)};
-  // The times without a controller have no episodes, and a metric can miss the longest one.
-  if (symptom.kind == SymptomKind::controller && !symptom.expectation && result.controller_outages.size() > 1)
-    return {symptom.finding->from, later(symptom.finding->to, 1s)};
-  const Problem* problem = problem_of(result, symptom);
-  if (symptom.expectation || problem == nullptr || problem->is_sum || problem->parts.size() < 2) return period;
-  const std::vector<Finding>& findings = findings_of(result, *problem);
-  Span own = problem->parts.front().span;
-  for (const std::size_t index : problem->parts.front().findings)
-    own = envelope({own, {findings[index].from, findings[index].to}});
-  for (const ProblemPart& episode : problem->parts)
-    for (const std::size_t index : episode.findings) {
-      const Finding& other = findings[index];
-      if (other.entries == symptom.finding->entries) continue;
-      if (other.to <= own.begin) period.begin = own.begin;
-      if (other.from >= own.end) period.end = std::min(period.end, other.from);
-    }
-  return period;
-}
-
-// Returns "" if the finding has nothing for a placeholder.
-std::string expression_of(const MetricRow& row, const Symptom& symptom, const Finding& finding) {
-  const MessageArgument* error = finding.symptom.find(finding.symptom.find("error") != nullptr ? "error" : "exception");
-  const std::pair<std::string_view, std::string> values[] = {
-      {"{c}", symptom.client},
-      {"{p}", finding.partition_names.empty() ? "" : finding.partition_names.front()},
-      {"{t}", finding.deciding_topic},
-      {"{e}", error == nullptr || error->names.empty() ? "" : error->names.front()},
-      {"{end}", finding.scope == Finding::Scope::end_of_traffic ? " at " + written_time(finding.to) : ""}};
-  std::string text{row.expression};
+// Returns nothing if the row does not apply, or if the finding lacks one of its arguments.
+std::optional<RerunMetric> metric_of_row(const MetricRow& row, const Symptom& symptom, const Finding& finding) {
+  if (row.kind != symptom.kind || (row.finding != FindingType::none && row.finding != finding.type()))
+    return std::nullopt;
   // An expectation on the delivery has its own metric.
-  if (symptom.expectation && text.starts_with("time_to_processed(") && row.finding != FindingType::processed_late)
-    return "";
-  if (!finding.only_for.empty() && text.starts_with("first_delivery("))
-    text.replace(0, text.find('('), finding.only_for);
-  for (const auto& [placeholder, value] : values) {
-    const std::size_t at = text.find(placeholder);
-    if (at == std::string::npos) continue;
-    if (value.empty() && placeholder != "{end}") return "";
-    text.replace(at, placeholder.size(), value);
-  }
-  return text;
+  if (symptom.expectation && row.name == "time_to_processed" && row.finding != FindingType::processed_late)
+    return std::nullopt;
+  const MessageArgument* thrown =
+      finding.symptom.find(finding.symptom.find("error") != nullptr ? "error" : "exception");
+  const std::string error = thrown == nullptr || thrown->names.empty() ? "" : thrown->names.front();
+  const std::string partition = finding.partition_names.empty() ? "" : finding.partition_names.front();
+  const auto lacks = [&](std::string_view argument, const std::string& value) {
+    return value.empty() && row.call.contains(argument);
+  };
+  if (lacks("{client}", symptom.client) || lacks("{partition}", partition) ||
+      lacks("{topic}", finding.deciding_topic) || lacks("{error}", error))
+    return std::nullopt;
+  const std::string end = finding.scope == Finding::Scope::end_of_traffic ? " at " + written_time(finding.to) : "";
+  RerunMetric metric{
+      std::string{row.name},
+      fmt::format(fmt::runtime(row.call), fmt::arg("client", symptom.client), fmt::arg("partition", partition),
+                  fmt::arg("topic", finding.deciding_topic), fmt::arg("error", error), fmt::arg("end", end))};
+  // A finding that was made for another metric of the delivery is measured by that one, with the same arguments.
+  if (!finding.only_for.empty() && row.name == "first_delivery")
+    return RerunMetric{std::string{finding.only_for},
+                       std::string{finding.only_for} + metric.call.substr(row.name.size())};
+  return metric;
 }
 
-bool is_valid(const std::string& expression, const Scenario& scenario) {
+RerunMetric metric_of_figure(Figure figure, const std::string& client) {
+  std::string call = figure_call(figure, client);
+  return {call.substr(0, call.find('(')), std::move(call)};
+}
+
+bool is_valid(const RerunMetric& metric, const Scenario& scenario) {
   std::vector<Diagnostic> problems;
-  return compile_shown({"", expression, {}}, scenario, problems).line() && !has_errors(problems);
+  return compile_shown({"", metric.expression(), {}}, scenario, problems).line() && !has_errors(problems);
 }
 
 // Whether a fault has stopped the topic's only producer inside a transaction. Its consumers then get no new records,
@@ -161,49 +125,62 @@ bool has_lost_only_writer(const Scenario& scenario, const Finding& finding) {
          std::ranges::count_if(scenario.producers, writes) == 1;
 }
 
-}  // namespace
-
-std::vector<std::string> possible_metrics(const Scenario& scenario, const Result& result, const Symptom& symptom) {
-  if (symptom.unrelated) return {};
-  if (symptom.figure == Figure::at_risk) return {figure_call(symptom.figure, symptom.client)};
-  const Finding finding = symptom.finding.value_or(Finding{});
-  const bool is_peak = symptom.kind == SymptomKind::lag && finding.scope == Finding::Scope::maximum;
-  const Instant from = is_time(symptom.kind) || is_peak ? measured_from(scenario, result, symptom) : kStart;
-  const Span period = measured_period(result, symptom, from);
-  const std::string scope = period.end == kNever
-                                ? " after " + written_time(period.begin)
-                                : " from " + written_time(period.begin) + " to " + written_time(period.end);
-  std::vector<std::string> found;
-  if (const std::string silence = "gap(" + symptom.client + "/1)";
-      symptom.kind == SymptomKind::outage && symptom.number == 0 && has_lost_only_writer(scenario, finding) &&
-      is_valid(silence, scenario))
-    found.push_back(silence);
+// The figures that count the records of the symptom's kind. Those of a pipeline and the special ones come first.
+std::vector<RerunMetric> counting_figures(const Symptom& symptom, const Finding& finding) {
+  // These are not the harm unless the finding is about them.
+  constexpr Figure kSpecial[] = {Figure::undercounted, Figure::overcounted, Figure::missed, Figure::out_of_key_order,
+                                 Figure::unfounded};
   const bool counts = !is_time(symptom.kind) && symptom.kind != SymptomKind::lag;
   const bool has_own_row = finding.type() == FindingType::key_order || finding.type() == FindingType::producer_order;
+  std::vector<RerunMetric> metrics;
+  if (!counts || has_own_row) return metrics;
   for (const FigureRow& row : figure_rows()) {
     // The records in flight at the end have not failed, so lost_unacked stands for those without a result.
-    if (!counts || has_own_row || row.why != symptom.kind || !row.is_problem() || row.figure == Figure::indeterminate)
-      continue;
-    // These figures are not the harm unless the finding is about them.
-    const bool is_special = row.figure == Figure::undercounted || row.figure == Figure::overcounted ||
-                            row.figure == Figure::missed || row.figure == Figure::out_of_key_order ||
-                            row.figure == Figure::unfounded;
-    const bool is_own = is_explained_by(row.figure, finding.type());
+    if (row.why != symptom.kind || !row.is_problem() || row.figure == Figure::indeterminate) continue;
+    const bool is_special = std::ranges::contains(kSpecial, row.figure);
+    if (is_special && !is_explained_by(row.figure, finding.type())) continue;
     const bool comes_first = is_special || row.has_role(ClientRole::pipeline);
-    if (const std::string call = figure_call(row.figure, symptom.client);
-        (is_own || !is_special) && is_valid(call, scenario))
-      found.insert(comes_first ? found.begin() : found.end(), call);
+    metrics.insert(comes_first ? metrics.begin() : metrics.end(), metric_of_figure(row.figure, symptom.client));
   }
+  return metrics;
+}
+
+// How well the value of a metric shows the symptom, from the worst to the best.
+enum class MetricFit : std::uint8_t { none, small_part, most_of_finding, whole_finding, whole_symptom };
+
+// `total` is the amount in the headline, and `of_finding` the part of it that the finding explains.
+MetricFit fit_of(std::int64_t value, SymptomKind kind, std::int64_t total, std::int64_t of_finding) {
+  if (value <= 0) return MetricFit::none;
+  const bool is_count = !is_time(kind) && (kind != SymptomKind::lag || of_finding != total);
+  if (is_count && value == total) return MetricFit::whole_symptom;
+  if (is_count && value == of_finding) return MetricFit::whole_finding;
+  if (2 * value >= of_finding) return MetricFit::most_of_finding;
+  return is_time(kind) ? MetricFit::none : MetricFit::small_part;  // a much shorter time is another wait
+}
+
+}  // namespace
+
+std::vector<RerunMetric> possible_metrics(const Scenario& scenario, const Result& result, const Symptom& symptom) {
+  if (symptom.unrelated) return {};
+  if (symptom.figure == Figure::at_risk) return {metric_of_figure(symptom.figure, symptom.client)};
+  const Finding finding = symptom.finding.value_or(Finding{});
+  std::vector<RerunMetric> metrics = counting_figures(symptom, finding);
+  if (symptom.kind == SymptomKind::outage && symptom.number == 0 && has_lost_only_writer(scenario, finding))
+    metrics.push_back({"gap", "gap(" + symptom.client + "/1)"});
+  std::erase_if(metrics, [&](const RerunMetric& metric) { return !is_valid(metric, scenario); });
+
+  const Span period = measured_period(scenario, result, symptom);
+  const bool is_whole_run = period.begin < kStart + 1ms && period.end == kNever;
   for (const MetricRow& row : kMetricRows) {
-    if (row.kind != symptom.kind || (row.finding != FindingType::none && row.finding != finding.type())) continue;
-    const std::string whole = expression_of(row, symptom, finding), scoped = whole + scope;
-    if (whole.empty()) continue;
-    if ((period.begin >= kStart + 1ms || period.end != kNever) && is_valid(scoped, scenario))
-      found.push_back(scoped);
-    else if (is_valid(whole, scenario))
-      found.push_back(whole);
+    const std::optional<RerunMetric> whole = metric_of_row(row, symptom, finding);
+    if (!whole) continue;
+    // Not every metric has a time scope.
+    if (const RerunMetric scoped{whole->name, whole->call, period}; !is_whole_run && is_valid(scoped, scenario))
+      metrics.push_back(scoped);
+    else if (is_valid(*whole, scenario))
+      metrics.push_back(*whole);
   }
-  return found;
+  return metrics;
 }
 
 Instant first_fixed_fault(const Scenario& scenario, const Result& result, const Symptom& symptom) {
@@ -218,37 +195,27 @@ Instant first_fixed_fault(const Scenario& scenario, const Result& result, const 
   return is_fixed ? first : kNever;
 }
 
-void choose_best_metric(const std::vector<std::string>& expressions, const WhatIfRun& run, const Result& result,
+void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun& run, const Result& result,
                         Symptom& symptom) {
   symptom.fault_targets = run.fault_targets;
-  // Of the metrics that show the problem, the first one with the number of the headline is the best.
-  const std::int64_t total = amount(result, symptom), own = symptom.finding ? symptom.finding->amount : total;
-  const bool counts = !is_time(symptom.kind) && (symptom.kind != SymptomKind::lag || own != total);
-  int best = 0;
-  for (std::size_t i = 0; i < expressions.size(); ++i) {
-    const std::int64_t value = shown_number(run.result, expressions[i]).value_or(0);
+  const std::int64_t total = amount(result, symptom);
+  const std::int64_t of_finding = symptom.finding ? symptom.finding->amount : total;
+  MetricFit best = MetricFit::none;
+  for (const RerunMetric& metric : metrics) {
+    const std::int64_t value = shown_number(run.result, metric.expression()).value_or(0);
+    const MetricFit fit = fit_of(value, symptom.kind, total, of_finding);
     // A redelivery does harm only if its record was already processed.
-    if (value > 0 && symptom.metric.starts_with("redelivered(") && expressions[i].starts_with("processed_again(")) {
-      symptom.metric = expressions[i];
-      symptom.baseline = value;
-      symptom.counts_processing = true;
-      break;
-    }
-    const int rank = value <= 0                 ? 0
-                     : counts && value == total ? 4
-                     : counts && value == own   ? 3
-                     : 2 * value >= own         ? 2
-                                                : 1;
-    // A much shorter time is another wait.
-    if (rank <= best || (rank == 1 && is_time(symptom.kind))) continue;
-    best = rank;
-    symptom.metric = expressions[i];
+    symptom.counts_processing = value > 0 && symptom.metric.name == "redelivered" && metric.name == "processed_again";
+    if (fit <= best && !symptom.counts_processing) continue;
+    best = fit;
+    symptom.metric = metric;
     symptom.baseline = value;
+    if (symptom.counts_processing) return;
   }
 }
 
 std::shared_ptr<const Scenario> showing_metric(Scenario scenario, const Symptom& symptom) {
-  if (!symptom.metric.empty()) scenario.show.push_back({"", symptom.metric, {}});
+  if (symptom.metric) scenario.show.push_back({"", symptom.metric.expression(), {}});
   return std::make_shared<const Scenario>(std::move(scenario));
 }
 

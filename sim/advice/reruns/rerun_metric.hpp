@@ -11,13 +11,13 @@ namespace kafkasim::sim {
 
 struct Scenario;
 
-/// The expressions that can measure the symptom. Each covers all partitions of the client, and a time or a lag is
+/// The metrics that can measure the symptom. Each covers all partitions of the client, and a time or a lag is
 /// measured from the first fault on.
-std::vector<std::string> possible_metrics(const Scenario& scenario, const Result& result, const Symptom& symptom);
+std::vector<RerunMetric> possible_metrics(const Scenario& scenario, const Result& result, const Symptom& symptom);
 
-/// Sets the symptom's `metric`, `baseline` and `fault_targets`. `run` has no change and shows all `expressions`. The
+/// Sets the symptom's `metric`, `baseline` and `fault_targets`. `run` has no change and shows all `metrics`. The
 /// metric stays empty if none shows the symptom.
-void choose_best_metric(const std::vector<std::string>& expressions, const WhatIfRun& run, const Result& result,
+void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun& run, const Result& result,
                         Symptom& symptom);
 
 /// The time of the first fault that the finding blames. It is kNever if a condition or another entry decides that time,

@@ -1,9 +1,8 @@
 #include "sim/advice/reruns/reruns.hpp"
 
 #include <algorithm>
-#include <chrono>
+#include <exception>
 #include <set>
-#include <system_error>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -11,14 +10,28 @@
 #include "sim/advice/symptoms/timeline_entries.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+// Returns nothing if the scenario is invalid with the change. A rerun without one needs no new load.
+std::optional<Scenario> scenario_of_rerun(const WhatIfPlan& plan, const Scenario& unchanged, const Rerun& rerun) {
+  if (rerun.change || rerun.seed != plan.seed || rerun.target_shift > 0) return load_rerun(plan, rerun);
+  return *without_entries(unchanged, rerun.without);
+}
+
+std::set<std::size_t> blamed_entries(const Symptom& symptom) {
+  return symptom.finding ? symptom.finding->entries : std::set<std::size_t>{};
+}
+
+}  // namespace
 
 Reruns::Reruns(WhatIfPlan effort, std::shared_ptr<const Scenario> unchanged, const Result& run, Symptom asked)
     : plan{std::move(effort)},
       scenario{std::move(unchanged)},
       before{&run},
       symptom{std::move(asked)},
-      metrics_{possible_metrics(*scenario, run, symptom)} {
-  symptom.metric.clear();
+      metrics_{possible_metrics(*scenario, run, symptom)},
+      pool_{plan.jobs} {
+  symptom.metric = {};
   if (!metrics_.empty()) symptom.first_fault = first_fixed_fault(*scenario, run, symptom);
 }
 
@@ -28,122 +41,94 @@ Reruns::~Reruns() {
 }
 
 void Reruns::stop() {
-  const std::lock_guard lock{mutex_};
   is_stopped_ = true;
-  changed_.notify_all();
+  pool_.stop();
 }
 
-// A rerun reads only these parts of the symptom.
-void Reruns::adopt(std::unique_ptr<Reruns> guess) {
-  INVARIANT(tasks_.empty(), "no thread reads the guess yet");
-  const auto blamed = [](const Symptom& of) { return of.finding ? of.finding->entries : std::set<std::size_t>{}; };
-  if (guess && guess->metrics_ == metrics_ && guess->symptom.first_fault == symptom.first_fault &&
-      blamed(guess->symptom) == blamed(symptom))
-    guess_ = std::move(guess);
-}
-
-const WhatIfRun* Reruns::finished(const Rerun& rerun) {
-  std::unique_lock lock{mutex_};
-  const auto found = tasks_.find(rerun);
-  if (found == tasks_.end()) return nullptr;
-  const Task& task = found->second;
-  changed_.wait(lock, [&] { return task.is_done || is_stopped_; });
-  return task.is_done && task.run && !task.run->unfinished ? &*task.run : nullptr;
-}
-
-void Reruns::take_tasks() {
-  std::unique_lock lock{mutex_};
-  while (true) {
-    changed_.wait(lock, [&] { return is_stopped_ || !needed_.empty() || !expected_.empty(); });
-    if (is_stopped_) return;
-    std::deque<Task*>& queue = needed_.empty() ? expected_ : needed_;
-    Task& task = *queue.front();
-    queue.pop_front();
-    if (!task.work) continue;
-    const auto work = std::exchange(task.work, nullptr);
-    lock.unlock();
-    try {
-      task.run = work();
-    } catch (...) {
-      task.error = std::current_exception();
-    }
-    lock.lock();
-    task.is_done = true;
-    changed_.notify_all();
+std::vector<const WhatIfRun*> Reruns::get_all(const std::vector<Rerun>& reruns) {
+  for (const Rerun& rerun : reruns) start(rerun, TaskPool::Urgency::needed);
+  std::vector<const WhatIfRun*> results;
+  for (const Rerun& rerun : reruns) {
+    StartedRerun& started = started_.at(rerun);
+    do {
+      if (plan.show_progress) plan.show_progress();
+    } while (!pool_.wait(started.task));
+    if (started.task->error) std::rethrow_exception(started.task->error);
+    results.push_back(started.run ? &*started.run : nullptr);
+    if (!started.run) continue;
+    if (plan.budget != nullptr && !std::exchange(started.is_paid, true))
+      plan.budget->spent +=
+          started.run->unfinished ? static_cast<std::int64_t>(started.most_events) : work_of(started.run->result);
+    read_metric(*started.run, symptom);
   }
-}
-
-// The caller holds the mutex.
-Reruns::Task& Reruns::enqueue(const Rerun& rerun, bool is_needed) {
-  const auto [known, is_new] = tasks_.try_emplace(rerun);
-  Task& task = known->second;
-  if (is_new) {
-    // One rerun may take only a part of the search's budget, so that it leaves some for the other changes.
-    RunBudget limit = budget_for(*before);
-    if (rerun.duration > Duration{})
-      limit.events = 2 * std::max(kEventsOfLongerRun, 2 * before->events);
-    else if (plan.budget != nullptr)
-      limit.events = std::min(limit.events, std::max<std::uint64_t>(2'000'000, 3 * before->events));
-    limit.is_cancelled = &is_stopped_;
-    task.most_events = limit.events;
-    Symptom unmeasured = symptom;
-    unmeasured.metric.clear();
-    task.work = [this, rerun, limit, unmeasured, effort = plan, unchanged = scenario]() -> std::optional<WhatIfRun> {
-      // The guess had another limit.
-      if (const WhatIfRun* early = guess_ ? guess_->finished(rerun) : nullptr;
-          early != nullptr && early->result.events < limit.events)
-        return *early;
-      const bool is_loaded = rerun.set.empty() && rerun.seed == effort.seed && rerun.target_shift == 0;
-      std::optional<Scenario> changed =
-          is_loaded ? *without_entries(*unchanged, rerun.without) : load_rerun(effort, rerun);
-      if (!changed) return std::nullopt;
-      for (const std::string& metric : metrics_) changed->show.push_back({"", metric, {}});
-      return run_what_if(std::move(*changed), unmeasured, limit);
-    };
-  }
-  if (task.work) (is_needed ? needed_ : expected_).push_back(&task);
-  try {
-    if (is_new && threads_.size() < std::max<std::size_t>(1, plan.jobs))
-      threads_.emplace_back([this] { take_tasks(); });
-  } catch (const std::system_error&) {  // fewer threads give the same results
-    if (threads_.empty()) throw;
-  }
-  changed_.notify_all();
-  return task;
+  return results;
 }
 
 void Reruns::expect(const std::vector<Rerun>& reruns) {
-  if (plan.jobs < 2 || (metrics_.empty() && !symptom.expectation)) return;
-  const std::lock_guard lock{mutex_};
-  for (const Rerun& rerun : reruns) enqueue(rerun, false);
-}
-
-std::vector<const WhatIfRun*> Reruns::get(const std::vector<Rerun>& reruns) {
-  std::unique_lock lock{mutex_};
-  for (const Rerun& rerun : reruns) enqueue(rerun, true);
-  std::vector<const WhatIfRun*> results;
-  for (const Rerun& rerun : reruns) {
-    Task& task = tasks_.at(rerun);
-    do {
-      if (plan.show_progress) plan.show_progress();
-    } while (!changed_.wait_for(lock, std::chrono::milliseconds{200}, [&] { return task.is_done; }));
-    if (task.error) std::rethrow_exception(task.error);
-    results.push_back(task.run ? &*task.run : nullptr);
-    if (!task.run) continue;
-    if (plan.budget != nullptr && !std::exchange(task.is_paid, true))
-      plan.budget->spent +=
-          task.run->unfinished ? static_cast<std::int64_t>(task.most_events) : work_of(task.run->result);
-    read_metric(*task.run, symptom);
-  }
-  return results;
+  const bool has_measure = !metrics_.empty() || symptom.expectation;
+  if (plan.jobs < 2 || !has_measure) return;
+  for (const Rerun& rerun : reruns) start(rerun, TaskPool::Urgency::expected);
 }
 
 void Reruns::choose_metric() {
   if (metrics_.empty()) return;
   SearchBudget* const budget = std::exchange(plan.budget, nullptr);  // limit_search() has counted this rerun
-  const WhatIfRun& unchanged = *get({with({})}).front();
+  const WhatIfRun& unchanged = *get(without_change());
   plan.budget = budget;
   if (!unchanged.unfinished) choose_best_metric(metrics_, unchanged, *before, symptom);
+}
+
+// A rerun reads only the compared parts of the symptom.
+void Reruns::adopt(std::unique_ptr<Reruns> guess) {
+  INVARIANT(started_.empty(), "no thread reads the guess yet");
+  if (guess && std::ranges::equal(guess->metrics_, metrics_, {}, &RerunMetric::expression, &RerunMetric::expression) &&
+      guess->symptom.first_fault == symptom.first_fault && blamed_entries(guess->symptom) == blamed_entries(symptom))
+    guess_ = std::move(guess);
+}
+
+// One rerun may take only a part of the search's budget, so that it leaves some for the other changes.
+RunBudget Reruns::budget_of(const Rerun& rerun) const {
+  constexpr std::uint64_t kEventsOfAnyRerun = 2'000'000;
+  RunBudget budget = budget_for(*before);
+  if (rerun.duration > Duration{})
+    budget.events = 2 * std::max(kEventsOfLongerRun, 2 * before->events);
+  else if (plan.budget != nullptr)
+    budget.events = std::min(budget.events, std::max(kEventsOfAnyRerun, 3 * before->events));
+  budget.is_cancelled = &is_stopped_;
+  return budget;
+}
+
+void Reruns::start(const Rerun& rerun, TaskPool::Urgency urgency) {
+  if (const auto known = started_.find(rerun); known != started_.end()) {
+    if (urgency == TaskPool::Urgency::needed) pool_.hurry(known->second.task);
+    return;
+  }
+  const RunBudget budget = budget_of(rerun);
+  StartedRerun& started = started_[rerun];
+  started.most_events = budget.events;
+  Symptom unmeasured = symptom;  // the run shows all metrics, and get_all() reads the chosen one
+  unmeasured.metric = {};
+  const auto work = [this, &started, rerun, budget, unmeasured, effort = plan, unchanged = scenario] {
+    // The guess had another budget, so its result counts only if it fits this one.
+    if (const WhatIfRun* early = guess_ ? guess_->finished(rerun) : nullptr;
+        early != nullptr && early->result.events < budget.events) {
+      started.run = *early;
+    } else if (std::optional<Scenario> changed = scenario_of_rerun(effort, *unchanged, rerun)) {
+      for (const RerunMetric& metric : metrics_) changed->show.push_back({"", metric.expression(), {}});
+      started.run = effort.run(std::move(*changed), unmeasured, budget);
+    }
+  };
+  started.task = pool_.add(work, urgency);
+}
+
+// An adopted guess starts no further rerun, so any thread may read its list.
+const WhatIfRun* Reruns::finished(const Rerun& rerun) {
+  const auto found = started_.find(rerun);
+  if (found == started_.end()) return nullptr;
+  const StartedRerun& started = found->second;
+  while (!pool_.wait(started.task))
+    if (is_stopped_) return nullptr;
+  return started.run && !started.run->unfinished ? &*started.run : nullptr;
 }
 
 }  // namespace kafkasim::sim

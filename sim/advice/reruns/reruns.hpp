@@ -1,20 +1,14 @@
-// The reruns for one symptom. They run side by side on a queue, and each one runs at most once.
+// The reruns for one symptom. They run side by side, and each one runs at most once.
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
-#include <deque>
-#include <exception>
-#include <functional>
-#include <list>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <vector>
 
-#include "sim/advice/reruns/what_if_run.hpp"
-#include "sim/common/util/thread.hpp"
+#include "sim/advice/reruns/rerun_plan.hpp"
+#include "sim/common/util/task_pool.hpp"
 
 namespace kafkasim::sim {
 
@@ -28,18 +22,21 @@ class Reruns {
   /// Stops the reruns that were only expected.
   ~Reruns();
 
-  /// The rerun with the original seed.
-  Rerun with(const ConfigChange& change) const { return {change.set, change.prerequisite, plan.seed}; }
-  /// Uses the results of the reruns that `guess` has begun, or stops them if they measure something else. That changes
-  /// no result. `guess` has the same scenario, which has a duration. Call it before the first rerun.
-  void adopt(std::unique_ptr<Reruns> guess);
+  /// The reruns with the original seed.
+  Rerun with(const Proposal& proposal) const { return {proposal.change, proposal.prerequisite, plan.seed}; }
+  Rerun without_change() const { return {.seed = plan.seed}; }
+
+  /// Waits for the results. One is null if the scenario is invalid with its change. Throws RunStopped.
+  std::vector<const WhatIfRun*> get_all(const std::vector<Rerun>& reruns);
+  const WhatIfRun* get(const Rerun& rerun) { return get_all({rerun}).front(); }
   /// Lets idle threads begin reruns that will probably be needed. That changes no result and spends no budget.
   void expect(const std::vector<Rerun>& reruns);
-  /// Waits for the results. One is null if the scenario is invalid with its change. Throws RunStopped.
-  std::vector<const WhatIfRun*> get(const std::vector<Rerun>& reruns);
   /// Gives the symptom its metric, from the rerun without a change. Each rerun measures all possible metrics, so the
   /// others need not wait for this one.
   void choose_metric();
+  /// Uses the results of the reruns that `guess` has begun, or stops them if they measure something else. That changes
+  /// no result. `guess` has the same scenario, which has a duration. Call it before the first rerun.
+  void adopt(std::unique_ptr<Reruns> guess);
 
   WhatIfPlan plan;
   std::shared_ptr<const Scenario> scenario;
@@ -47,28 +44,24 @@ class Reruns {
   Symptom symptom;
 
  private:
-  struct Task {
-    std::function<std::optional<WhatIfRun>()> work{};  // empty once a thread has taken it
+  struct StartedRerun {
+    TaskPool::TaskPtr task{};
     std::uint64_t most_events = 0;
-    std::optional<WhatIfRun> run{};
-    std::exception_ptr error{};
-    bool is_done = false, is_paid = false;
+    std::optional<WhatIfRun> run{};  // the task sets it, unless the scenario is invalid
+    bool is_paid = false;            // the budget has counted its work
   };
 
-  Task& enqueue(const Rerun& rerun, bool is_needed);
-  void take_tasks();
+  void start(const Rerun& rerun, TaskPool::Urgency urgency);
+  RunBudget budget_of(const Rerun& rerun) const;
   void stop();
-  /// Waits for a rerun that is on the queue. Null if it is not, or if it has no result. Any thread may call it.
+  /// For the guess: waits for a rerun that it has started. It is null if there is none, or if that one has no result.
   const WhatIfRun* finished(const Rerun& rerun);
 
   std::unique_ptr<Reruns> guess_;
-  std::vector<std::string> metrics_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  std::map<Rerun, Task> tasks_;
-  std::deque<Task*> needed_, expected_;
+  std::vector<RerunMetric> metrics_;
+  std::map<Rerun, StartedRerun> started_;
   std::atomic<bool> is_stopped_ = false;
-  std::list<Thread> threads_;  // the last member, so that they end first
+  TaskPool pool_;  // the last member, so that its threads end first
 };
 
 }  // namespace kafkasim::sim

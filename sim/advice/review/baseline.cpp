@@ -77,10 +77,10 @@ bool is_clearly_more(std::int64_t amount, std::int64_t usual, double factor) {
   return usual == 0 ? amount > 0 : static_cast<double>(amount) > kFactor * expected + kDeviations * std::sqrt(expected);
 }
 
-bool has_added_to(const std::string& condition, const ReviewedRun& usual, double factor, const ReviewedRun& run) {
-  const std::vector<Expression> metrics = metrics_of_condition(scalar_node(condition));
+bool has_added_to(const std::vector<Expression>& metrics, const ReviewedRun& usual, double factor,
+                  const ReviewedRun& run) {
   return std::ranges::any_of(metrics, [&](const Expression& metric) {
-    const FigureRow* row = figure_of_call(metric);
+    const FigureRow* row = figure_of_metric(metric.text);
     if (row == nullptr) return true;
     const std::string client = metric_subject(metric);
     const std::int64_t before = amount_of(usual.outcome.figures, row->figure, client);
@@ -148,8 +148,9 @@ void remove_usual_harms(const ReviewedRun& usual, double factor, ReviewedRun& ru
     const auto is_same = [&](const FailedCondition& known) {
       return known.goal == failure.goal && known.condition == failure.condition;
     };
-    return std::ranges::any_of(usual.outcome.failures, is_same) && is_about_records(scalar_node(failure.condition)) &&
-           !has_added_to(failure.condition, usual, factor, run);
+    const std::vector<Expression> metrics = metrics_of(failure.parsed.get());
+    return std::ranges::any_of(usual.outcome.failures, is_same) && are_about_records(metrics) &&
+           !has_added_to(metrics, usual, factor, run);
   });
 }
 

@@ -33,7 +33,7 @@ CommitExceptions::CommitExceptions(const Design& design) {
       const std::string name = entry_of_member(group, member);
       const Node* written = consumers == nullptr ? nullptr : consumers->find(name);
       if (calls_commit_sync(member) && written != nullptr && written->find(kCommitErrorKey) == nullptr)
-        open_keys_[group.name + "/" + std::to_string(member.number)] = "consumers." + name + "." + kCommitErrorKey;
+        open_keys_[group.name + "/" + std::to_string(member.number)] = {KeyOwner::group(name), kCommitErrorKey};
     }
 }
 

@@ -21,7 +21,7 @@ class CommitExceptions final : public EventObserver {
   /// It is null if no group of the design needs it.
   EventObserver* observer() { return open_keys_.empty() ? nullptr : this; }
   /// Such as "consumers.billing.on.commit.error".
-  std::vector<std::string> keys() const { return {std::from_range, thrown_}; }
+  std::vector<KeyPath> keys() const { return {std::from_range, thrown_}; }
 
   bool watches(std::size_t /*note_kind*/) const override { return false; }
   void executing(const World& /*world*/, std::uint64_t /*number*/, const Event& /*event*/) override {}
@@ -29,8 +29,8 @@ class CommitExceptions final : public EventObserver {
   void call_returned(const World& world, HostIndex who, const CallReturned& returned) override;
 
  private:
-  std::map<std::string, std::string> open_keys_;  // by member
-  std::set<std::string> thrown_;
+  std::map<std::string, KeyPath> open_keys_;  // by member
+  std::set<KeyPath> thrown_;
 };
 
 }  // namespace kafkasim::sim

@@ -40,7 +40,7 @@ void set_times(Design& design) {
   // A slow producer must send several records, and the growth of a backlog must be visible.
   design.end = design.begin + kSteadyLength + std::min<Duration>(longest_interval * 4 / 1s * 1s, kMaxWaitForRecords);
   if (retries > Duration{})
-    design.steady_sets.push_back("settle=" + seconds_node(design.scenario->settle + retries).text);
+    design.steady_changes.emplace_back(KeyPath{{}, "settle"}, seconds_node(design.scenario->settle + retries));
 }
 
 }  // namespace
@@ -66,18 +66,18 @@ void require_traffic(const Scenario& scenario) {
 Design read_design(const ReviewSource& source, const ScenarioPtr& variant, Diagnostics& diagnostics) {
   Design design;
   design.scenario = variant;
-  design.tree = tree_of_run(*variant, source.text, source.sets, variant->expect);
+  design.tree = tree_of_run(*variant, source.text, source.overrides, variant->expect);
   design.traffic = steady_traffic(*variant, design.tree);
   design.writers = writer_depths(*variant);
   for (const char* key : {"timeline", "expect", "show", "ask", "about", "plots", "challenge", "exercise"})
-    design.steady_sets.push_back(std::string{key} + "=null");
-  design.steady_sets.emplace_back("start=running");
-  design.steady_sets.append_range(design.traffic.sets);
+    design.steady_changes.push_back(Change::removal({{}, key}));
+  design.steady_changes.push_back(Change::of_scenario("start", "running"));
+  design.steady_changes.append_range(design.traffic.changes);
   set_times(design);
   design.cycle = std::max<std::uint64_t>(design.writers.of_topics.size(), kMinSeeds);
   design.seeds = std::min(design.cycle, kMaxSeeds);
   const Node* review = design.tree.find("review");
-  const bool has_own_run = !variant->timeline.empty() || !variant->expect.empty() || !design.traffic.sets.empty();
+  const bool has_own_run = !variant->timeline.empty() || !variant->expect.empty() || !design.traffic.changes.empty();
   design.faults = review_faults(review == nullptr ? nullptr : review->find("faults"), design.traffic.bursts,
                                 has_own_run, diagnostics);
   design.goals =

@@ -16,7 +16,7 @@ namespace kafkasim::sim {
 /// A scenario file that has been read without an error.
 struct ReviewSource {
   std::string file, text;
-  std::vector<std::string> sets;  // without a fault
+  Overrides overrides;  // without a fault
   std::vector<ScenarioPtr> variants;
 };
 
@@ -27,14 +27,20 @@ struct Design {
   std::vector<ReviewGoal> goals;
   SteadyTraffic traffic;
   WriterDepths writers;
-  /// Arguments of --set that remove the scenario's own run, and give it that traffic in a running system.
-  std::vector<std::string> steady_sets;
+  /// The changes that remove the scenario's own run, and give it that traffic in a running system.
+  std::vector<Change> steady_changes;
   Instant begin{};  // the earliest time of a fault
   Instant end{};    // of the traffic without a fault
   /// The seeds form cycles of this length, beginning with 1. Each run of a cycle has another target and another time.
   std::uint64_t cycle = 3;
   std::uint64_t seeds = 3;  // the number of runs of a row by default; it is at most `cycle`
+
+  /// The index of the goal that has the scenario's own expectations.
+  std::size_t goal_of_expectations() const { return goals.size() - 1; }
 };
+
+/// The index of the row without a fault in Design::faults.
+inline constexpr std::size_t kRowWithoutFault = 0;
 
 /// In `last-copy`, each group that writes has a backlog of this length.
 inline constexpr Duration kWriterBacklog = 2s;

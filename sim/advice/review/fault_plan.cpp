@@ -14,12 +14,17 @@ namespace {
 
 constexpr Duration kLeastAgeLimit = 1s;
 constexpr const char* kRecoveryWait = "5min";
-// A skipped idle period would move the steps of a member, and its end depends on the timeline.
-constexpr const char* kKeepsIdleTime = "skip.idle=false";
 
-std::string assignment(const std::string& path, const Node& value) {
-  return path + "=" + yaml_text(value, YamlStyle::one_line);
+void set_key(FaultPlan& plan, std::string_view key, Node value) {
+  plan.changes.emplace_back(KeyPath{{}, key}, std::move(value));
 }
+
+void remove_keys(FaultPlan& plan, std::initializer_list<std::string_view> keys) {
+  for (const std::string_view key : keys) plan.changes.push_back(Change::removal({{}, key}));
+}
+
+// A skipped idle period would move the steps of a member, and its end depends on the timeline.
+void keep_idle_time(FaultPlan& plan) { plan.changes.push_back(Change::of_scenario("skip.idle", "false")); }
 
 void replace_words(Node& node, const std::map<std::string, Node>& words) {
   if (const auto word = words.find(node.text); node.is_text() && word != words.end()) node = word->second;
@@ -95,27 +100,27 @@ void add_recovery(const Design& design, const Baseline& baseline, bool extends_t
   Node recovery;
   set_field(recovery, "limits", recovery_limits(design, baseline));
   if (extends_traffic) set_field(recovery, "wait", scalar_node(kRecoveryWait));
-  plan.sets.push_back(assignment("recovery", recovery));
+  set_key(plan, "recovery", recovery);
 }
 
 // `own` is the scenario's own `expect`, or null.
 void add_goals(const Design& design, const ReviewFault& fault, const Node* own, FaultPlan& plan) {
   Node expect = own == nullptr ? Node{} : *own;
   expect.kind = Node::Kind::list;
-  plan.goal_of_line.assign(expect.items.size(), design.goals.size() - 1);
+  plan.goal_of_line.assign(expect.items.size(), design.goal_of_expectations());
   const std::size_t own_lines = expect.items.size();
   for (std::size_t goal = 0; goal < design.goals.size(); ++goal)
     for (Node& condition : design.goals[goal].conditions_under(fault)) {
       expect.items.push_back(std::move(condition));
       plan.goal_of_line.push_back(goal);
     }
-  if (expect.items.size() > own_lines) plan.sets.push_back(assignment("expect", expect));
+  if (expect.items.size() > own_lines) set_key(plan, "expect", expect);
 }
 
 void add_steady_run(const Design& design, const ReviewFault& fault, Duration duration, FaultPlan& plan) {
-  plan.sets = design.steady_sets;
-  plan.sets.push_back(assignment("name", scalar_node(design.scenario->name + ": " + fault.label)));
-  plan.sets.push_back(assignment("duration", seconds_node(duration)));
+  plan.changes = design.steady_changes;
+  set_key(plan, "name", scalar_node(design.scenario->name + ": " + fault.label));
+  set_key(plan, "duration", seconds_node(duration));
   add_goals(design, fault, nullptr, plan);
 }
 
@@ -130,7 +135,7 @@ FaultPlan plan_with_targets(const Design& design, const ReviewFault& fault, cons
   FaultPlan plan = chosen.plan;
   add_steady_run(design, fault, std::max(least, least_duration(timeline)), plan);
   plan.timeline = yaml_text(timeline, YamlStyle::one_line);
-  plan.sets.push_back("timeline=" + plan.timeline);
+  set_key(plan, "timeline", std::move(timeline));
   return plan;
 }
 
@@ -142,8 +147,8 @@ std::vector<Node> entries_of(const std::optional<HeldRecord>& held, const FaultT
 
 FaultPlan plan_baseline(const Design& design, Instant end) {
   FaultPlan plan;
-  add_steady_run(design, design.faults.front(), end - kStart, plan);
-  plan.sets.emplace_back("recovery=null");
+  add_steady_run(design, design.faults[kRowWithoutFault], end - kStart, plan);
+  remove_keys(plan, {"recovery"});
   return plan;
 }
 
@@ -162,7 +167,7 @@ FaultPlan plan_fault(const Design& design, const ReviewFault& fault, const Basel
 FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline, bool extends) {
   FaultPlan plan;
   if (const Node* timeline = design.tree.find("timeline")) plan.timeline = yaml_text(*timeline, YamlStyle::one_line);
-  if (extends) plan.sets = {"expect=null", "ask=null"};
+  if (extends) remove_keys(plan, {"expect", "ask"});
   add_recovery(design, baseline, extends, plan);
   add_goals(design, fault, extends ? nullptr : design.tree.find("expect"), plan);
   return plan;
@@ -170,9 +175,8 @@ FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, cons
 
 FaultPlan plan_own_start(const Design& design) {
   FaultPlan plan;
-  for (const char* key : {"timeline", "expect", "show", "ask", "plots", "challenge", "exercise", "recovery"})
-    plan.sets.push_back(std::string{key} + "=null");
-  if (!design.scenario->duration) plan.sets.push_back(assignment("duration", seconds_node(design.end - kStart)));
+  remove_keys(plan, {"timeline", "expect", "show", "ask", "plots", "challenge", "exercise", "recovery"});
+  if (!design.scenario->duration) set_key(plan, "duration", seconds_node(design.end - kStart));
   return plan;
 }
 
@@ -186,7 +190,8 @@ FaultPlan plan_step_search(const Design& design, const ReviewFault& fault, const
         longest_round = std::max({longest_round, member.pipeline.span, member.config.auto_commit_interval});
   const Duration least = (target.begin - kStart) + (design.end - design.begin) + 2 * longest_round;
   FaultPlan plan = plan_with_targets(design, fault, {{target}}, entries_of(held, target), least);
-  plan.sets.insert(plan.sets.end(), {"recovery=null", kKeepsIdleTime});
+  remove_keys(plan, {"recovery"});
+  keep_idle_time(plan);
   return plan;
 }
 
@@ -196,7 +201,7 @@ FaultPlan plan_step(const Design& design, const ReviewFault& fault, const Baseli
   chosen.targets.at(index).begin = step.crash;
   FaultPlan plan = plan_with_targets(design, fault, chosen, entries_of(step.held, chosen.targets.at(index)));
   add_recovery(design, baseline, true, plan);
-  plan.sets.emplace_back(kKeepsIdleTime);
+  keep_idle_time(plan);
   if (step.held)
     plan.assumption = "An automatic commit of group " + chosen.targets.at(index).work->owner +
                       " comes while a record is processed. One record takes longer in that run, so that they overlap.";

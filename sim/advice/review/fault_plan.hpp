@@ -16,7 +16,7 @@ FaultPlan plan_baseline(const Design& design, Instant end);
 /// An own fault at the earliest time, whether it meets a record or not. It serves only to find errors.
 FaultPlan plan_draft(const Design& design, const ReviewFault& fault);
 
-/// A standard or an own fault. The plan has no sets without a target.
+/// A standard or an own fault. The plan has no changes without a target.
 FaultPlan plan_fault(const Design& design, const ReviewFault& fault, const Baseline& baseline,
                      const FaultTargets& chosen);
 

@@ -1,27 +1,29 @@
-// What the conditions of a goal are about. A condition is one item of `expect`: a line, or alternatives under `any`.
+// The conditions of a goal, and what they are about.
 #pragma once
 
 #include <vector>
 
-#include "sim/run/figures/figure.hpp"
 #include "sim/scenario/expression/expression.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
 
-/// The metrics on both sides of all its lines. A line with an error has none.
-std::vector<Expression> metrics_of_condition(const Node& condition);
+/// The metrics on both sides of a line. A function such as time() is one too, because it measures a time whatever its
+/// condition is. The list is empty for null.
+std::vector<Expression> metrics_of(const Line* line);
 
-/// The figure that the metric measures, or null.
-const FigureRow* figure_of_call(const Expression& metric);
+/// Whether there are metrics, and all count records and their fates. None then measures a time, a rate or a lag.
+bool are_about_records(const std::vector<Expression>& metrics);
+/// Whether one of the metrics is a recovery time.
+bool need_recovery_time(const std::vector<Expression>& metrics);
 
-/// Whether all its metrics count records and their fates, and none measures a time, a rate or a lag.
-bool is_about_records(const Node& condition);
-
-/// Whether one of its metrics is a recovery time.
-bool needs_recovery_time(const Node& condition);
-
-/// The condition with `step_recovery` in place of `recovery`.
-Node for_each_step(Node condition);
+/// One item of `expect`: a line, or alternatives under `any`.
+struct GoalCondition {
+  Node item;
+  Node item_for_each_step;            // with `step_recovery` in place of `recovery`
+  std::vector<Expression> metrics{};  // of all its lines; a line with an error has none
+  bool has_time_scope = false;        // only for a single line
+};
+GoalCondition read_goal_condition(const Node& item);
 
 }  // namespace kafkasim::sim

@@ -5,7 +5,6 @@
 #include <tuple>
 #include <utility>
 
-#include "sim/advice/review/goal_conditions.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
@@ -15,9 +14,9 @@ namespace kafkasim::sim {
 namespace {
 
 // A condition without a fault's name applies wherever its metrics are judged.
-bool is_judged_under(const ReviewGoal& goal, const Node& condition, const ReviewFault& fault) {
-  if (fault.is_double) return goal.harm() || is_about_records(condition);
-  return fault.kind != ReviewFault::Kind::none || !needs_recovery_time(condition);
+bool is_judged_under(const ReviewGoal& goal, const GoalCondition& condition, const ReviewFault& fault) {
+  if (fault.is_double) return goal.harm() || are_about_records(condition.metrics);
+  return fault.kind != ReviewFault::Kind::none || !need_recovery_time(condition.metrics);
 }
 
 class GoalReader {
@@ -29,8 +28,8 @@ class GoalReader {
 
   void read(const Node& node, const std::string& fault, ReviewGoal& goal) {
     if (node.is_text() || node.find("any") != nullptr) {
-      check(node);
-      goal.items.push_back({node, fault});
+      goal.items.push_back({read_goal_condition(node), fault});
+      check(goal.items.back().condition);
     } else if (!node.items.empty()) {
       for (const Node& item : node.items) read(item, fault, goal);
     } else if (node.fields.empty() || !fault.empty()) {
@@ -51,15 +50,13 @@ class GoalReader {
   }
 
   // A condition for one fault may name the entries of that fault, so only its own run can check it.
-  void check(const Node& node) {
-    if (!node.is_text()) return;
+  void check(const GoalCondition& condition) {
+    const Node& node = condition.item;
+    if (!node.is_text() || condition.has_time_scope) return;
     Scenario judged = scenario_;
     judged.expect = {{node.text, node.place, {}}};
     std::vector<Diagnostic> findings;
     check_conditions(judged, findings);
-    ParseError error;
-    const std::optional<Line> line = parse_line(node.text, error);
-    if (line && line->scope.kind != TimeScope::Kind::plain) return;
     for (const Diagnostic& finding : findings)
       if (finding.severity == Diagnostic::Severity::error) diagnostics_.error(finding.place, finding.message);
   }
@@ -73,10 +70,11 @@ class GoalReader {
 
 std::string ReviewGoal::conditions_text() const {
   std::vector<std::string> conditions;
-  for (const Item& item : items)
-    conditions.push_back(
-        (item.condition.is_text() ? item.condition.text : yaml_text(item.condition, YamlStyle::one_line)) +
-        (item.fault.empty() ? "" : " (only " + item.fault + ")"));
+  for (const auto& [condition, fault] : items) {
+    const std::string text =
+        condition.item.is_text() ? condition.item.text : yaml_text(condition.item, YamlStyle::one_line);
+    conditions.push_back(fault.empty() ? text : text + " (only " + fault + ")");
+  }
   return joined(conditions, ", ");
 }
 
@@ -87,7 +85,7 @@ std::vector<Node> ReviewGoal::conditions_under(const ReviewFault& fault) const {
     // A fault lasts as long as its steps, so a bound on the recovery applies to each step, as the default does. A goal
     // that names a rolling restart is about the whole of it.
     const bool is_about_whole = !item.fault.empty() && fault.has_steps();
-    conditions.push_back(is_about_whole ? item.condition : for_each_step(item.condition));
+    conditions.push_back(is_about_whole ? item.condition.item : item.condition.item_for_each_step);
   }
   return conditions;
 }
@@ -148,7 +146,7 @@ void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, 
   if (highest_value(run.figures, Figure::recovery) == nullptr)
     std::erase_if(run.failures, [&](const FailedCondition& failure) {
       return goals[failure.goal].kind == ReviewGoal::Kind::conditions &&
-             needs_recovery_time(scalar_node(failure.condition));
+             need_recovery_time(metrics_of(failure.parsed.get()));
     });
   for (std::size_t i = 0; i < goals.size(); ++i) {
     const FigureValue* excess = judged_figure(goals[i], run.figures, harms);

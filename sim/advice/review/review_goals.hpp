@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/advice/judge/fault_run.hpp"
+#include "sim/advice/review/goal_conditions.hpp"
 #include "sim/advice/review/record_harms.hpp"
 #include "sim/advice/review/review_faults.hpp"
 
@@ -21,7 +22,7 @@ struct ReviewGoal {
   /// The first four are the default goals, which are judged by the figures of a run.
   enum class Kind : std::uint8_t { missing, duplicates, order, recovery, conditions, own_expectations };
   struct Item {
-    Node condition;     // one item of `expect`
+    GoalCondition condition;
     std::string fault;  // empty if the goal does not name one
   };
 

@@ -8,11 +8,12 @@
 
 #include "sim/advice/judge/fault_run.hpp"
 #include "sim/advice/review/record_harms.hpp"
+#include "sim/scenario/change/change.hpp"
 
 namespace kafkasim::sim {
 
 struct FaultPlan {
-  std::vector<std::string> sets{};          // plain arguments of --set; empty if there is nothing to run
+  std::vector<Change> changes{};            // of the design; empty if there is nothing to run
   std::string timeline{};                   // as YAML in one line
   std::vector<std::size_t> goal_of_line{};  // for the run's `expect`
   std::string not_applicable{};             // the reason, if the design cannot have this fault

@@ -14,11 +14,10 @@
 #include "sim/advice/review/fault_plan.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
-#include "sim/present/terminal/shell_text.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/simulation/warm_start.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/literals/hints.hpp"
-#include "sim/scenario/reader/fault_sets.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -107,23 +106,23 @@ class RowRunner {
       return work();
     } catch (const InvariantViolation& broken) {
       throw InvariantViolation{std::string{broken.what()} +
-                               "\n  replay: " + replay_command(source.file, request_.seed, source.sets) + variant +
+                               "\n  replay: " + replay_command(source.file, request_.seed, source.overrides) + variant +
                                " --fault " + shell_word(fault_.name)};
     } catch (const WarmStartFailed& failure) {
       throw OutputError{fmt::format(
           "{}: a review needs a system that works without a fault, but {}; this command shows the cause:\n  {}{} --set "
           "start=cold",
-          source.file, failure.obstacle(), replay_command(source.file, request_.seed, source.sets), variant)};
+          source.file, failure.obstacle(), replay_command(source.file, request_.seed, source.overrides), variant)};
     }
   }
 
   ReviewedRun run_plan(FaultPlan plan, EventObserver* observer = nullptr) const {
     ReviewedRun run{{true, false, request_.seed}, std::move(plan)};
-    if (run.plan.sets.empty()) return run;
+    if (run.plan.changes.empty()) return run;
     Scenario scenario;
     try {
       scenario = load_plan(request_, run.plan);
-      const JudgedGoals goals{run.plan.goal_of_line, design_.goals.size() - 1};
+      const JudgedGoals goals{run.plan.goal_of_line, design_.goal_of_expectations()};
       run.outcome = with_context([&] { return run_fault(scenario, request_.seed, goals, false, host_, observer); });
     } catch (const OutputError& error) {
       if (!request_.is_trial) throw;
@@ -147,7 +146,7 @@ class RowRunner {
     std::erase_if(run.outcome.warnings, [&](const RunWarning& warning) {
       for (std::size_t line = 0; line < scenario.expect.size(); ++line) {
         const std::size_t goal = run.plan.goal_of_line[line];
-        if (scenario.expect[line].place != warning.place || goal + 1 == design_.goals.size()) continue;
+        if (scenario.expect[line].place != warning.place || goal == design_.goal_of_expectations()) continue;
         run.goal_warnings.push_back({goal, warning});
         return true;
       }
@@ -163,14 +162,14 @@ class RowRunner {
 
   // The run is repeated with more traffic if it meets its expectations before the clients have recovered.
   ReviewedRun own_run(const Baseline& baseline) {
-    const bool can_extend = design_.traffic.sets.empty(), extends = can_extend && design_.scenario->expect.empty();
+    const bool can_extend = design_.traffic.changes.empty(), extends = can_extend && design_.scenario->expect.empty();
     ReviewedRun run = run_plan(plan_own_timeline(design_, fault_, baseline, extends));
     if (amount_of(run.outcome.figures, Figure::missing_before_start) > 0 && !design_.scenario->starts_warm) {
       note_own_start();
       run = run_plan(plan_own_timeline(design_, fault_, baseline, extends));
     }
     const FigureValue* recovery = highest_value(run.outcome.figures, Figure::recovery);
-    const bool is_short = !design_.scenario->timeline.empty() && !run.fails(design_.goals.size() - 1) &&
+    const bool is_short = !design_.scenario->timeline.empty() && !run.fails(design_.goal_of_expectations()) &&
                           recovery != nullptr && recovery->amount == kNotRecovered;
     return is_short && can_extend && !extends ? run_plan(plan_own_timeline(design_, fault_, baseline, true)) : run;
   }
@@ -222,10 +221,13 @@ class RowRunner {
 
   // The row has passed, but perhaps only because the application catches the exceptions of commitSync().
   void try_uncaught(const CommitExceptions& exceptions, ReviewedRun& run) const {
-    const std::vector<std::string> keys = exceptions.keys();
-    if (keys.empty()) return;
     FaultPlan plan = run.plan;
-    for (const std::string& key : keys) plan.sets.push_back(key + "=crash");
+    std::vector<std::string> keys;
+    for (const KeyPath& key : exceptions.keys()) {
+      plan.changes.emplace_back(key, "crash");
+      keys.push_back(key.text());
+    }
+    if (keys.empty()) return;
     const std::size_t goal = run_plan(std::move(plan)).first_failed_goal();
     if (goal < design_.goals.size())
       run.note_assumption("The row passes only if the application catches the exceptions of commitSync(). With " +
@@ -246,8 +248,8 @@ Scenario load_plan(const RowRequest& request, const FaultPlan& plan) {
   const ReviewSource& source = request.source;
   const ReviewFault& fault = request.design.faults[request.fault];
   const std::string& variant = request.design.scenario->variant;
-  LoadOptions options{source.sets, std::nullopt, {variant}};
-  options.sets.push_back(fault_set(fault.name, {{variant, plan.sets}}));
+  LoadOptions options{source.overrides, std::nullopt, {variant}};
+  options.overrides.fault = InjectedFault{fault.name, {{variant, plan.changes}}};
   Loaded loaded = load_scenario(source.file, source.text, options);
   for (Scenario& scenario : loaded.scenarios) {
     if (scenario.variant != variant) continue;

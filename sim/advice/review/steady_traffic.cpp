@@ -104,9 +104,9 @@ class TrafficWriter {
   }
 
   // The instances of a producer share their keys.
-  void change(const std::string& set, const std::string& assumption) {
-    if (!known_sets_.insert(set).second) return;
-    traffic_.sets.push_back(set);
+  void add_change(const Change& change, const std::string& assumption) {
+    if (std::ranges::contains(traffic_.changes, change)) return;
+    traffic_.changes.push_back(change);
     traffic_.assumptions.push_back(assumption);
   }
 
@@ -114,24 +114,25 @@ class TrafficWriter {
     const std::string name = without_instance(producer.name);
     for (const char* key : {"count", "stop"})
       if (written(name, key) != nullptr)
-        change("producers." + name + "." + key + "=null",
-               "Producer " + name + " keeps sending in spite of its key " + key + ".");
+        add_change(Change::removal({KeyOwner::producer(name), key}),
+                   "Producer " + name + " keeps sending in spite of its key " + key + ".");
     RateSpec& rate = producer.rate;
     if (rate.kind != RateSpec::Kind::on_off || rate.on < kLeastPeakLength) return;
     rate.kind = RateSpec::Kind::even;
     rate.on = rate.off = {};
-    change("producers." + name + ".rate=" + rate_text(rate, 1),
-           "Producer " + name + " sends " + rate_text(rate, 1) + " without its pauses.");
+    add_change({{KeyOwner::producer(name), "rate"}, rate_text(rate, 1)},
+               "Producer " + name + " sends " + rate_text(rate, 1) + " without its pauses.");
   }
 
   void keep_members_running(const Field& group) {
     const std::string assumption = "The members of group " + group.key + " keep running in spite of the key stop.";
-    if (group.value.find("stop") != nullptr) change("consumers." + group.key + ".stop=null", assumption);
+    if (group.value.find("stop") != nullptr)
+      add_change(Change::removal({KeyOwner::group(group.key), "stop"}), assumption);
     const Node* members = group.value.find("members");
     for (const Field& member : members == nullptr ? std::vector<Field>{} : members->fields)
       if (member.value.find("stop") != nullptr)
-        change("consumers." + group.key + ".members." + member.key + ".stop=null",
-               "Member " + group.key + "/" + member.key + " keeps running in spite of its key stop.");
+        add_change(Change::removal({KeyOwner::group(group.key), "members." + member.key + ".stop"}),
+                   "Member " + group.key + "/" + member.key + " keeps running in spite of its key stop.");
   }
 
   void use_peak(const std::vector<std::size_t>& producers) {
@@ -156,9 +157,9 @@ class TrafficWriter {
       producer.rate = {
           .kind = RateSpec::Kind::even, .per_second = {std::llround(per_second * 1000), 1000}, .steps = {}};
       if (!done.insert(name).second) continue;
-      change("producers." + name + ".rate=" + rate,
-             fmt::format("Producer {} sends {}. Its steps are reviewed at the highest load that lasts{}", name, rate,
-                         peak.bursts.empty() ? "." : ", and the row burst has the other peaks."));
+      add_change({{KeyOwner::producer(name), "rate"}, rate},
+                 fmt::format("Producer {} sends {}. Its steps are reviewed at the highest load that lasts{}", name,
+                             rate, peak.bursts.empty() ? "." : ", and the row burst has the other peaks."));
       double begin = 0;
       for (const std::vector<LoadProfile>& burst : peak.bursts) {
         for (const LoadStep& step : burst[i])
@@ -173,7 +174,6 @@ class TrafficWriter {
   const Scenario& scenario_;
   const Node& tree_;
   SteadyTraffic traffic_;
-  std::set<std::string> known_sets_;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/change/change.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -12,7 +13,7 @@ namespace kafkasim::sim {
 
 struct SteadyTraffic {
   std::vector<ProducerSpec> producers{};   // those of the scenario, with their rates in the review
-  std::vector<std::string> sets{};         // the arguments of --set that give this traffic
+  std::vector<Change> changes{};           // they give this traffic
   std::vector<std::string> assumptions{};  // what they change, as sentences
   Node bursts{};                           // timeline entries that replay the short peaks from time 0; may be empty
 };

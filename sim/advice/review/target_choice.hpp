@@ -20,7 +20,7 @@ struct FaultTarget {
 
 struct FaultTargets {
   std::vector<FaultTarget> targets{};  // one, or one for each group or producer
-  FaultPlan plan{};                    // without its sets and its timeline
+  FaultPlan plan{};                    // without its changes and its timeline
   /// One member for each further kind of application in the groups of the targets.
   std::vector<FaultTarget> other_members{};
 };

@@ -104,18 +104,18 @@ bool has_only_voters(const ObservedRun& work, const std::string& zone) {
   return std::ranges::none_of(work.machines, is_other) && std::ranges::none_of(work.partitions, has_replica);
 }
 
-std::vector<ConfigChange> quorum_changes(const ClusterSpec& cluster) {
+std::vector<Proposal> quorum_changes(const ClusterSpec& cluster) {
   if (cluster.racks.empty() || survives_each_zone(cluster)) return {};
   std::set<std::string> zones = zones_of(cluster);
-  const std::string quorum = std::string{cluster.zookeeper > 0 ? "cluster.zookeeper=" : "cluster.controllers="} +
-                             std::to_string(kLeastSafeQuorum);
+  const Change quorum{{KeyOwner::cluster(), cluster.zookeeper > 0 ? "zookeeper" : "controllers"},
+                      std::to_string(kLeastSafeQuorum)};
   const bool has_zones = zones.size() >= kLeastSafeQuorum;
-  std::vector<ConfigChange> changes;
-  if (has_zones) changes.push_back({.set = quorum, .risks = {"risk.quorum"}});
+  std::vector<Proposal> changes;
+  if (has_zones) changes.push_back({.change = quorum, .risks = {"risk.quorum"}});
   if (cluster.zookeeper > 0 || cluster.combined) return changes;
   for (char name = 'a'; zones.size() < kLeastSafeQuorum; ++name) zones.insert(std::string{name});
   zones.erase("");
-  ConfigChange spread{.set = "cluster.controllers.rack=[" + joined(zones, ", ") + "]"};
+  Proposal spread{.change = {{KeyOwner::cluster(), "controllers.rack"}, "[" + joined(zones, ", ") + "]"}};
   if (static_cast<std::size_t>(cluster.controllers) < kLeastSafeQuorum) spread.prerequisite = quorum;
   if (!has_zones) spread.risks = {"risk.third-zone"};
   changes.push_back(std::move(spread));

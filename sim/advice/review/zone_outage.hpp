@@ -6,8 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/advice/fixes/config_change.hpp"
+#include "sim/advice/fixes/proposal.hpp"
 #include "sim/advice/review/work_observer.hpp"
+#include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 
@@ -27,6 +28,6 @@ bool has_replica_in(const ObservedRun& work, const ObservedWork& partition, cons
 bool has_only_voters(const ObservedRun& work, const std::string& zone);
 
 /// The changes with which the quorum would survive the loss of any zone. It is empty if the quorum does already.
-std::vector<ConfigChange> quorum_changes(const ClusterSpec& cluster);
+std::vector<Proposal> quorum_changes(const ClusterSpec& cluster);
 
 }  // namespace kafkasim::sim

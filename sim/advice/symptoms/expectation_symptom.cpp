@@ -1,10 +1,14 @@
-// Determines which symptom a failed expectation measures.
-#include <algorithm>
+#include "sim/advice/symptoms/expectation_symptom.hpp"
 
+#include <algorithm>
+#include <cstdlib>
+
+#include "sim/advice/symptoms/admin_checks.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
 #include "sim/advice/symptoms/metric_problems.hpp"
-#include "sim/advice/symptoms/symptom.hpp"
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/analysis/causes/operations/store_counts.hpp"
-#include "sim/scenario/expression/expression.hpp"
+#include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -31,27 +35,18 @@ MeasuredSymptom find_metric(const Expression& expression) {
   return {};
 }
 
-// The text of a timeline's expectation has a label before the expression.
-std::optional<Line> parse_expectation(const std::string& text) {
-  ParseError error;
-  std::optional<Line> line = parse_line(text, error);
-  if (const std::size_t label = text.find(": "); !line && label != std::string::npos)
-    return parse_expectation(text.substr(label + 2));
-  return line;
+// The client that the metric's first argument names. A metric of the mirror has none, and its row gives the name.
+std::string measured_client(const Result& result, const MeasuredSymptom& measured) {
+  std::string client{measured.kinds->client};
+  const std::vector<Argument>& arguments = measured.metric->arguments;
+  if (arguments.empty() || arguments.front().words.empty()) return client;
+  for (const std::string& known : clients_of(result))
+    if (matches_client(arguments.front().words.front(), known)) client = known;
+  return client;
 }
 
-bool is_too_low(const Comparison& comparison, const Value& measured) {
-  if (comparison.op == Operator::greater || comparison.op == Operator::greater_equal) return true;
-  const bool bounded = comparison.op == Operator::equal || comparison.op == Operator::between;
-  return bounded && comparison.right.kind == Expression::Kind::literal &&
-         measured.number < comparison.right.value.number;
-}
-
-std::vector<SymptomKind> kinds_of(const MeasuredSymptom& measured, bool too_low) {
-  return too_low ? measured.kinds->too_low : measured.kinds->too_high;
-}
-
-bool has_any(const Result& result, const std::vector<SymptomKind>& kinds, const std::string& client) {
+// Whether a finding of these kinds has changed a count of the client. A lost or failed record changes it for all.
+bool changes_a_count(const Result& result, const std::vector<SymptomKind>& kinds, const std::string& client) {
   return std::ranges::any_of(result.findings, [&](const Finding& finding) {
     const bool counts = severity_of(finding.kind) != SymptomSeverity::delay ||
                         (finding.kind == SymptomKind::lag && finding.scope == Finding::Scope::end_of_run);
@@ -60,6 +55,53 @@ bool has_any(const Result& result, const std::vector<SymptomKind>& kinds, const 
             finding.kind == SymptomKind::failed) &&
            std::ranges::contains(kinds, finding.kind);
   });
+}
+
+// Whether the measured value is below the expected one. Returns nothing if the run does not tell.
+std::optional<bool> is_too_low(const Result& result, const ExpectationResult& expected, const MetricProblems& kinds,
+                               const std::string& client) {
+  const Comparison& comparison = expected.measured_condition->comparison;
+  if (comparison.op == Operator::greater || comparison.op == Operator::greater_equal) return true;
+  if (comparison.op != Operator::equal && comparison.op != Operator::between) return false;
+  if (comparison.right.kind == Expression::Kind::literal)
+    return expected.measured.number < comparison.right.value.number;
+  if (comparison.op == Operator::between) return false;
+  // The right side is another metric, whose value is not recorded. The findings decide, if they all point one way.
+  const bool may_be_low = changes_a_count(result, kinds.too_low, client);
+  if (may_be_low && changes_a_count(result, kinds.too_high, client)) return std::nullopt;
+  return may_be_low;
+}
+
+// The finding of this kind that can explain the client's metric, and the client of that symptom. A consumer may lack
+// records because of their producer or their topic. The metrics of consumers are those with many kinds.
+std::pair<const Finding*, std::string> finding_of_kind(const Result& result, SymptomKind kind,
+                                                       const std::string& client, bool has_many_kinds) {
+  Symptom candidate{kind, client.empty() ? most_affected_client(result, kind) : client};
+  if (kind == SymptomKind::retained) candidate.client.clear();  // it belongs to a topic
+  const bool may_be_of_others =
+      kind == SymptomKind::retained || (has_many_kinds && (kind == SymptomKind::lost || kind == SymptomKind::failed));
+  if (may_be_of_others && select(result, candidate).finding == nullptr)
+    candidate.client = most_affected_client(result, kind);
+  return {select(result, candidate).finding, candidate.client};
+}
+
+// Clients wait a little in healthy runs too, so such a wait explains only a metric that measures it.
+bool is_routine_wait(const Finding& finding, SymptomKind kind) {
+  const bool is_wait =
+      severity_of(kind) == SymptomSeverity::delay && kind != SymptomKind::retained && kind != SymptomKind::errors;
+  return is_wait && finding.weight == 0 && finding.scope != Finding::Scope::end_of_run;
+}
+
+// Gives the symptom the first of these kinds that has a finding, and that finding's client.
+void choose_kind(const Result& result, const std::vector<SymptomKind>& kinds, Symptom& symptom) {
+  constexpr std::size_t kFewKinds = 3;
+  for (const SymptomKind kind : kinds) {
+    const auto [finding, client] = finding_of_kind(result, kind, symptom.client, kinds.size() > kFewKinds);
+    if (finding == nullptr || (kind != kinds.front() && is_routine_wait(*finding, kind))) continue;
+    symptom.kind = kind;
+    symptom.client = client.empty() ? finding->client : client;
+    return;
+  }
 }
 
 // Of the findings that sum up a lag or a latency, the one whose amount is nearest to the measured value.
@@ -80,121 +122,72 @@ std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom&
   return nearest == nullptr ? std::nullopt : std::optional{nearest->scope};
 }
 
-// Whether the expectation is the `gets` of an admin call that timed out in the longest time without a controller.
-bool timed_out_without_controller(const Result& result, const ExpectationResult& expected) {
-  if (!expected.of_call || expected.value != "REQUEST_TIMED_OUT") return false;
-  const Finding* outage = select(result, {SymptomKind::controller}).finding;
-  return outage != nullptr && std::ranges::any_of(result.story, [&](const StoryLine& line) {
-           return line.at >= outage->from && line.at < outage->to && line.reasons.size() > 1 &&
-                  line.reasons[0].type == ClauseType::error && line.reasons[1].type == ClauseType::no_controller;
-         });
+const std::shared_ptr<const Line>& written_condition(const ExpectationResult& expected) {
+  return expected.condition ? expected.condition : expected.measured_condition;
 }
 
-// The clause of a timeline entry's key event that has its error code, or null.
-const Message* error_clause(const StoryLine& line) {
-  return !line.reasons.empty() && line.reasons.front().type == ClauseType::error ? &line.reasons.front().message
-                                                                                 : nullptr;
-}
-
-}  // namespace
-
-const StoryLine* rejected_request(const Result& result, const ExpectationResult& expected) {
-  if (!expected.of_call || expected.value == "REQUEST_TIMED_OUT") return nullptr;
-  for (const StoryLine& line : result.story) {
-    const bool is_request = line.type() == ClauseType::admin_request || line.type() == ClauseType::finalize_request;
-    const Message* error = line.at == expected.at && is_request ? error_clause(line) : nullptr;
-    if (error != nullptr && *error->find("result") == MessageArgument{"result", expected.value}) return &line;
-  }
-  return nullptr;
-}
-
-std::vector<Message> rejection_reasons(const Result& result, const StoryLine& request) {
-  if (const MessageArgument* meaning = error_clause(request)->find("meaning")) return meaning->messages;
-  if (request.type() != ClauseType::finalize_request) return {};
-  for (const StoryLine& line : result.story)
-    if (line.at >= request.at && line.type() == ClauseType::finalize_rejected &&
-        line.events.front().message.find("required")->names == request.events.front().message.find("version")->names)
-      return {line.message(), line.reason()};
-  return {};
-}
-
-bool selects_keys(const ExpectationResult& expected) {
-  const std::optional<Line> line = parse_expectation(expected.text);
-  const Expression* metric = line ? find_metric(line->comparison.left).metric : nullptr;
-  return metric != nullptr && metric->arguments.size() == 2 &&
-         metric->arguments[1].words == std::vector<std::string>{"key"};
-}
-
-Symptom expectation_symptom(const Result& result, std::size_t expectation) {
-  const ExpectationResult& expected = result.expectations[expectation];
-  if (timed_out_without_controller(result, expected))
-    return {.kind = SymptomKind::controller, .expectation = expectation, .expected = expected.text, .of_call = true};
-  Symptom symptom{
-      .expectation = expectation, .expected = expected.text, .of_call = expected.of_call, .unrelated = true};
-  // The value of a line that misses its harm is that of the suggested form.
-  const bool has_suggestion = expected.miss && !expected.miss->suggestion.empty();
-  const std::optional<Line> line = parse_expectation(has_suggestion ? expected.miss->suggestion : expected.text);
-  const MeasuredSymptom measured = line ? find_metric(line->comparison.left) : MeasuredSymptom{};
+// The kind, the client and the scope. Returns nothing if the metric measures no known kind of symptom.
+std::optional<Symptom> measured_symptom(const Result& result, const ExpectationResult& expected, Symptom symptom) {
+  if (!expected.measured_condition) return std::nullopt;
+  const MeasuredSymptom measured = find_metric(expected.measured_condition->comparison.left);
+  if (measured.metric == nullptr) return std::nullopt;
+  const std::string& metric = measured.metric->text;
   // A time without a controller does not explain which voter won an election.
-  if (measured.metric == nullptr || (measured.metric->text == "controller" && !expected.value.starts_with("none")))
-    return symptom;
-  symptom.unrelated = false;
+  if (metric == "controller" && !expected.value.starts_with("none")) return std::nullopt;
 
-  std::string client{measured.kinds->client};
-  for (const std::string& known : clients_of(result))
-    if (!measured.metric->arguments.empty() && !measured.metric->arguments.front().words.empty() &&
-        matches_client(measured.metric->arguments.front().words.front(), known))
-      client = known;
-  bool too_low = is_too_low(line->comparison, expected.measured);
-  // If the right side is another metric, its value is not recorded. The direction then follows from the findings,
-  // provided that they all point the same way.
-  if (line->comparison.op == Operator::equal && line->comparison.right.kind != Expression::Kind::literal) {
-    too_low = has_any(result, kinds_of(measured, true), client);
-    if (too_low && has_any(result, kinds_of(measured, false), client))
-      return {.expectation = expectation, .expected = expected.text, .unrelated = true};
-  }
-  std::vector<SymptomKind> kinds = kinds_of(measured, too_low);
+  const std::string client = measured_client(result, measured);
+  const std::optional<bool> too_low = is_too_low(result, expected, *measured.kinds, client);
+  if (!too_low) return std::nullopt;
+  std::vector<SymptomKind> kinds = *too_low ? measured.kinds->too_low : measured.kinds->too_high;
   symptom.expects_more = kinds.empty();
-  if (kinds.empty()) kinds = kinds_of(measured, false);
-  if (kinds.empty()) return {.expectation = expectation, .expected = expected.text, .unrelated = true};
+  if (symptom.expects_more) kinds = measured.kinds->too_high;
+  if (kinds.empty()) return std::nullopt;
 
   // A figure that is a metric of its own has the value of the summary, so its problem explains it.
-  if (const FigureRow* row = summary_figure(measured.metric->text); row != nullptr && !too_low)
+  if (const FigureRow* row = summary_figure(metric); row != nullptr && !*too_low)
     if (std::optional<Symptom> own = figure_symptom(result, row->figure, client)) {
-      own->expectation = expectation;
-      own->expected = expected.text;
-      return *own;
+      own->expectation = symptom.expectation;
+      own->expected = symptom.expected;
+      own->condition = symptom.condition;
+      return own;
     }
   symptom.kind = kinds.front();
   symptom.client = client;
-  symptom.too_low = too_low;
-  if (measured.metric->text == wrong_count_metric(symptom.kind)) {
+  symptom.too_low = *too_low;
+  if (metric == wrong_count_metric(symptom.kind)) {
     symptom.scope = Finding::Scope::end_of_run;
     return symptom;
   }
-  for (const SymptomKind kind : kinds) {
-    // A consumer that lacks records may lack them because of their producer or their topic.
-    const bool of_others = kind == SymptomKind::retained ||
-                           (kinds.size() > 3 && (kind == SymptomKind::lost || kind == SymptomKind::failed));
-    Symptom candidate{kind, kind == SymptomKind::retained ? ""
-                            : client.empty()              ? most_affected_client(result, kind)
-                                                          : client};
-    if (of_others && select(result, candidate).finding == nullptr)
-      candidate.client = most_affected_client(result, kind);
-    const Finding* finding = select(result, candidate).finding;
-    const bool fallback = kind != kinds.front() && severity_of(kind) == SymptomSeverity::delay &&
-                          kind != SymptomKind::retained && kind != SymptomKind::errors;
-    if (finding == nullptr || (fallback && finding->weight == 0 && finding->scope != Finding::Scope::end_of_run))
-      continue;
-    symptom.kind = kind;
-    symptom.client = candidate.client.empty() ? finding->client : candidate.client;
-    break;
-  }
+  choose_kind(result, kinds, symptom);
   if (symptom.kind == SymptomKind::lag && measured.maximum)
     symptom.scope = Finding::Scope::maximum;
   else if (symptom.kind == SymptomKind::latency || (symptom.kind == SymptomKind::lag && kinds.size() == 1))
     symptom.scope = nearest_scope(result, symptom, expected.measured.number);
   return symptom;
+}
+
+}  // namespace
+
+Symptom expectation_symptom(const Result& result, std::size_t expectation) {
+  const ExpectationResult& expected = result.expectations[expectation];
+  Symptom symptom{.expectation = expectation,
+                  .expected = expected.text,
+                  .condition = written_condition(expected),
+                  .of_call = expected.of_call};
+  if (timed_out_without_controller(result, expected)) {
+    symptom.kind = SymptomKind::controller;
+    return symptom;
+  }
+  if (std::optional<Symptom> measured = measured_symptom(result, expected, symptom)) return *measured;
+  symptom.unrelated = true;
+  return symptom;
+}
+
+bool selects_keys(const ExpectationResult& expected) {
+  const std::shared_ptr<const Line>& line = written_condition(expected);
+  const Expression* metric = line ? find_metric(line->comparison.left).metric : nullptr;
+  return metric != nullptr && metric->arguments.size() == 2 &&
+         metric->arguments[1].words == std::vector<std::string>{"key"};
 }
 
 }  // namespace kafkasim::sim

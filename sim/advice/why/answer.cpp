@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "core/base/stable_order.hpp"
+#include "sim/advice/symptoms/admin_checks.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
 #include "sim/advice/why/late_wait.hpp"
 #include "sim/analysis/problems/problems.hpp"
 #include "sim/analysis/story/story.hpp"
@@ -96,6 +98,14 @@ std::optional<Problem> explained_problem(const Result& result, const Problem* li
       if (!problem.is_sum && &findings_of(result, problem)[episode.findings.front()] == finding)
         return with_episode(problem, episode);
   return single_problem(result, *finding);
+}
+
+bool measures_figure(const RerunMetric& metric, const FigureValue& figure) {
+  const FigureRow& row = row_of(figure.figure);
+  if (metric.name == "time_to_processed")
+    return row.section == TableSection::latency && row.name.ends_with(metric.name);
+  if (row.figure == Figure::peak_lag) return metric.name == "lag";
+  return metric.expression() == figure_call(row.figure, figure.client);
 }
 
 // The metric `at_risk` counts a record only in these two cases.
@@ -213,27 +223,21 @@ Answer explain(const Result& result, Symptom symptom) {
 
 Message measure_of(const Result& result, const Answer& answer) {
   const Symptom& symptom = answer.symptom;
+  if (symptom.expectation || !symptom.metric) return {};
   const Message value = amount_message(symptom.kind, symptom.baseline);
   // Delivery and processing can be equal in this run, and differ in a rerun.
   const bool has_other_figure =
-      symptom.metric.starts_with("time_to_processed(") && answer.finding.type() != FindingType::processed_late;
-  if (symptom.expectation || symptom.metric.empty() ||
-      (!has_other_figure && value.full_key() == amount_message(symptom.kind, answer.amount).full_key()))
-    return {};
-  std::string label = symptom.metric;
-  for (const FigureValue& figure : figure_values(result)) {
-    const FigureRow& row = row_of(figure.figure);
-    const bool fits = symptom.metric.starts_with("time_to_processed(")
-                          ? row.section == TableSection::latency && row.name.ends_with("time_to_processed")
-                      : row.figure == Figure::peak_lag ? symptom.metric.starts_with("max(lag(")
-                                                       : symptom.metric == figure_call(row.figure, figure.client);
-    if (fits && figure.client == symptom.client && figure.amount == symptom.baseline) label = row.label;
-  }
-  const std::size_t window = label == symptom.metric ? std::string::npos : symptom.metric.find(" after ");
+      symptom.metric.name == "time_to_processed" && answer.finding.type() != FindingType::processed_late;
+  if (!has_other_figure && value.full_key() == amount_message(symptom.kind, answer.amount).full_key()) return {};
+  const FigureRow* row = nullptr;
+  for (const FigureValue& figure : figure_values(result))
+    if (figure.client == symptom.client && figure.amount == symptom.baseline && measures_figure(symptom.metric, figure))
+      row = &row_of(figure.figure);
+  if (row == nullptr)
+    return {"why.measure", {{"label", symptom.metric.expression()}, {"window", ""}, {"value", value}}};
+  const bool lasts_to_the_end = symptom.metric.period && symptom.metric.period->end == kNever;
   return {"why.measure",
-          {{"label", label},
-           {"window", window == std::string::npos ? "" : symptom.metric.substr(window + 1)},
-           {"value", value}}};
+          {{"label", row->label}, {"window", lasts_to_the_end ? symptom.metric.scope() : ""}, {"value", value}}};
 }
 
 std::vector<Problem> other_problems(const Result& result, const Symptom& symptom) {

@@ -1,4 +1,4 @@
-// The answer of `kafkasim why` as data, and its JSON form.
+// The answer of `kafkasim why` as data.
 #pragma once
 
 #include <optional>
@@ -13,8 +13,6 @@
 #include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
-
-class JsonWriter;
 
 /// A further problem of the run, and the note that the answer prints for it.
 struct OtherProblem {
@@ -39,8 +37,8 @@ struct Answer {
   bool states_figure = false;         // the user has named it, so the text begins with it
   Finding finding;                    // its `symptom` message is empty if there is no finding
   std::int64_t share = 0;             // see Selection
-  std::vector<StoryLine> story;  // the events that led to the symptom, or the main events if the cause is unknown
-  std::string record, place;     // the traced record, and its partition and offset
+  std::vector<StoryLine> story;       // the events that led to the symptom, or the main events if the cause is unknown
+  std::string record, place;          // the traced record, and its partition and offset
   std::vector<RecordEvent> record_events;
   bool names_record = false;  // the user has asked for the record
   bool from_journal = false;  // no change can be tried
@@ -81,9 +79,5 @@ std::vector<std::size_t> evidence_lines(const Result& result, const Finding& fin
 
 /// Says what the reruns measure. It is empty if that is the number in the headline. `result` has no change.
 Message measure_of(const Result& result, const Answer& answer);
-
-std::string answer_json(const Answer& answer);
-/// Writes the member `figure` of an answer.
-void write_figure(JsonWriter& json, const std::optional<FigureValue>& figure);
 
 }  // namespace kafkasim::sim

@@ -7,7 +7,7 @@
 
 #include "sim/advice/reruns/focused_reruns.hpp"
 #include "sim/advice/why/answer.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
 
 namespace kafkasim::sim {
@@ -40,7 +40,7 @@ void EarlyConfirmation::guess(const WhatIfPlan& plan, const std::shared_ptr<cons
     focused->focus.emplace();
     RunWatch watch;
     watch.go_on = [this](std::uint64_t, Instant) { return !is_stopped_; };
-    focused_ = run_recorded(std::move(focused), watch);
+    focused_ = run_scenario(std::move(focused), watch);
     if (!focused_) return;
     const std::optional<Symptom> symptom = choose(*focused_);
     if (!symptom || symptom->expects_more) return;

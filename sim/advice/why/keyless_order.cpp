@@ -26,9 +26,9 @@ KeylessOrder advice_for(const ProducerSpec& producer, const TopicSpec& topic, co
   const std::string name = without_instance(producer.name);
   KeylessOrder advice{
       {"why.keyless-order", {{"producer", name}, {"topic", topic.name}, {"count", partitions}, {"group", group.name}}},
-      {"producers." + name + ".key=uniform(1000)"}};
+      {Change{{KeyOwner::producer(name), "key"}, "uniform(1000)"}}};
   if (producer.partition.kind == PartitionChoice::Kind::round_robin)
-    advice.sets.push_back("producers." + name + ".partition=null");
+    advice.changes.push_back(Change::removal({KeyOwner::producer(name), "partition"}));
   return advice;
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/common/text/message.hpp"
+#include "sim/scenario/change/change.hpp"
 
 namespace kafkasim::sim {
 
@@ -12,8 +13,8 @@ struct Scenario;
 
 /// Such an order is no problem of the run, because a run measures it only on request.
 struct KeylessOrder {
-  Message note;                   // empty if no group reads records without a key from several partitions
-  std::vector<std::string> sets;  // the arguments of --set that give the records a key
+  Message note;                 // empty if no group reads records without a key from several partitions
+  std::vector<Change> changes;  // they give the records a key
 };
 
 /// `client` selects a producer or a group. It may be empty.

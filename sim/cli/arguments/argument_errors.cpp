@@ -36,20 +36,19 @@ std::string option_advice(const CLI::App& app, const CLI::App& command, const st
 
 }  // namespace
 
-std::string varied_set(const std::string& option, const std::vector<std::string>& sets) {
+VariedKey read_varied_key(const std::string& option, const std::vector<VariedKey>& earlier) {
   const std::size_t equals = option.find('=');
   if (equals == 0 || equals == std::string::npos)
     throw CLI::ValidationError{"--vary", "write PATH=VALUES, such as acks=0,1,all"};
-  const std::string key = option.substr(0, equals), start = std::string{kVaryPrefix} + key;
+  VariedKey key{KeyPath::parse(option.substr(0, equals)), {}};
+  const std::string place = std::string{kVaryPrefix} + key.path.text();
   Diagnostics problems;
-  const SweepAxis axis = read_axis(key, option_values(option.substr(equals + 1)), {}, problems);
-  if (problems.has_errors()) throw CLI::ValidationError{start, problems.sorted().front().message};
-  std::string set = start + "=";
-  if (std::ranges::any_of(sets, [&](const std::string& other) { return other.starts_with(set); }))
-    throw CLI::ValidationError{start, "another --vary has the same path; remove one"};
-  for (const SweepValue& value : axis.values) set += value.text + ",";
-  set.pop_back();
-  return set;
+  const SweepAxis axis = read_axis(key.path.text(), option_values(option.substr(equals + 1)), {}, problems);
+  if (problems.has_errors()) throw CLI::ValidationError{place, problems.sorted().front().message};
+  if (std::ranges::contains(earlier, key.path, &VariedKey::path))
+    throw CLI::ValidationError{place, "another --vary has the same path; remove one"};
+  for (const SweepValue& value : axis.values) key.values.push_back(value.text);
+  return key;
 }
 
 bool has_unknown_option(const CLI::App& app) { return !unknown_option(app).empty(); }

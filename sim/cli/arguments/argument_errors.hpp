@@ -6,10 +6,12 @@
 
 #include <CLI/CLI.hpp>
 
+#include "sim/scenario/change/overrides.hpp"
+
 namespace kafkasim::sim {
 
-/// The value of `--vary` in the form of is_varied(). `sets` has the earlier options. Throws CLI::ValidationError.
-std::string varied_set(const std::string& option, const std::vector<std::string>& sets);
+/// Reads the argument of one --vary, and expands its ranges. Throws CLI::ValidationError.
+VariedKey read_varied_key(const std::string& option, const std::vector<VariedKey>& earlier);
 
 /// The text after "kafkasim: error: ". An unknown option comes first, because it often causes the other errors.
 std::string parse_error_text(const CLI::App& app, const CLI::ParseError& error);

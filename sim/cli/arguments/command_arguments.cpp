@@ -11,7 +11,6 @@
 #include "sim/cli/start_date.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/scenario/model/plot_names.hpp"
-#include "sim/scenario/reader/fault_sets.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 
 namespace kafkasim::sim {
@@ -55,10 +54,14 @@ CLI::Option* add_seed(CLI::App& command, std::optional<std::uint64_t>& seed) {
   return add(command, "--seed", "N", seed, "The random seed. It overrides the scenario's `seed`.")->check(check_number);
 }
 
-void add_sets(CLI::App& command, std::vector<std::string>& sets) {
-  add(command, "--set", "PATH=VALUE", sets,
-      "Change one value of the scenario, as in `acks=1` or `producers.checkout.config.acks=1`. You can repeat this "
-      "option.");
+void add_sets(CLI::App& command, Overrides& overrides) {
+  command
+      .add_option_function<std::vector<std::string>>(
+          "--set", [&overrides](const std::vector<std::string>& given) { overrides.changes = parse_changes(given); },
+          "Change one value of the scenario, as in `acks=1` or `producers.checkout.config.acks=1`. You can repeat this "
+          "option.")
+      ->option_text("PATH=VALUE")
+      ->allow_extra_args(false);
 }
 
 void add_table(CLI::App& command, std::string& table) {
@@ -69,10 +72,9 @@ void add_table(CLI::App& command, std::string& table) {
           [](const std::string& text) -> std::string { return text.empty() ? "needs a file name, csv or md" : ""; });
 }
 
-// Each value becomes a variant. The reader finds the option among the sets.
-void add_vary(CLI::App& command, std::vector<std::string>& sets) {
-  const auto take = [&sets](const std::vector<std::string>& options) {
-    for (const std::string& option : options) sets.push_back(varied_set(option, sets));
+void add_vary(CLI::App& command, Overrides& overrides) {
+  const auto take = [&overrides](const std::vector<std::string>& options) {
+    for (const std::string& option : options) overrides.varied.push_back(read_varied_key(option, overrides.varied));
   };
   command
       .add_option_function<std::vector<std::string>>("--vary", take,
@@ -83,11 +85,11 @@ void add_vary(CLI::App& command, std::vector<std::string>& sets) {
       ->allow_extra_args(false);
 }
 
-// The command finds the option among the sets, and adds its changes.
-void add_fault(CLI::App& command, std::vector<std::string>& sets) {
+// resolve_fault() adds the changes of the fault.
+void add_fault(CLI::App& command, Overrides& overrides) {
   command
       .add_option_function<std::string>(
-          "--fault", [&sets](const std::string& name) { sets.push_back(std::string{kFaultPrefix} + name); },
+          "--fault", [&overrides](const std::string& name) { overrides.fault = InjectedFault{name}; },
           "Replace the timeline with this fault of `kafkasim review`, such as `broker-crash`. `--seed` selects the "
           "run. The default is the worst run of that row.")
       ->option_text("NAME");
@@ -218,7 +220,7 @@ void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
   add(serve, "-o,--out", "DIR", options.run.out,
       "Write the journal and the result to this directory. The journal contains your records.");
   add(serve, "--variant", "NAME", options.run.variants, "Serve this variant instead of the first one.")->expected(1);
-  add_sets(serve, options.run.sets);
+  add_sets(serve, options.run.overrides);
   add_seed(serve, options.run.seed);
   CLI::Option* json =
       serve.add_flag("--json", options.run.json, "Print the content of result.json, and all else on standard error.");
@@ -253,9 +255,9 @@ void describe_run(CLI::App& run, Arguments& arguments) {
                  "Scenario files or names of lessons. A result directory repeats its run, and `-` is standard input.")
       ->required();
   add(run, "--variant", "NAME", options.variants, "Run only this variant. You can repeat this option.");
-  add_sets(run, options.sets);
-  add_vary(run, options.sets);
-  add_fault(run, options.sets);
+  add_sets(run, options.overrides);
+  add_vary(run, options.overrides);
+  add_fault(run, options.overrides);
   CLI::Option* seed = add_seed(run, options.seed);
   add(run, "--seeds", "N|A..B", arguments.seeds,
       "Run once with each random seed from 1 to N, or from A to B. Every expectation must hold for every seed.")
@@ -298,8 +300,8 @@ void describe_review(CLI::App& review, Arguments& arguments) {
   review.add_option("FILE", options.file, "A scenario file or the name of a lesson. `-` is standard input.")
       ->required();
   add(review, "--variant", "NAME", options.variants, "Review only this variant. You can repeat this option.");
-  add_sets(review, options.sets);
-  add_vary(review, options.sets);
+  add_sets(review, options.overrides);
+  add_vary(review, options.overrides);
   add(review, "--seeds", "N|A..B", arguments.seeds,
       "Run each fault with the random seeds from 1 to N, or from A to B. The default is 3, or one for each topic.")
       ->check([](const std::string& text) { return check_seeds(text, kMostReviewSeeds); });
@@ -331,9 +333,9 @@ void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
   add(state, "--group", "NAME", options.group, "Print what `kafka-consumer-groups --describe` would print.");
   for (CLI::App* command : {&why, &state}) {
     add(*command, "--variant", "NAME", options.variant, "Use this variant.");
-    add_sets(*command, options.sets);
-    add_vary(*command, options.sets);
-    add_fault(*command, options.sets);
+    add_sets(*command, options.overrides);
+    add_vary(*command, options.overrides);
+    add_fault(*command, options.overrides);
     add_seed(*command, options.seed);
     command->add_flag("--json", options.json, "Print JSON.");
   }
@@ -343,7 +345,7 @@ void describe_explore(CLI::App& explore, ExploreOptions& options) {
   explore.add_option("FILE", options.file, kOneScenario)->required();
   add(explore, "--crash", "NAME", options.crash, "The pipeline or consumer group to test.")->required();
   add(explore, "--variant", "NAME", options.variant, "Test only this variant.");
-  add_sets(explore, options.sets);
+  add_sets(explore, options.overrides);
   add_seed(explore, options.seed);
   add_jobs(explore, options.jobs);
   add(explore, "-o,--out", "DIR", options.out,
@@ -360,7 +362,7 @@ void describe_shrink(CLI::App& shrink, Arguments& arguments) {
       "The failed expectation to keep: its number, its text or a part of its text. The default is the most serious "
       "one.");
   add(shrink, "--variant", "NAME", options.variant, "Use this variant. The default is the first one that fails.");
-  add_sets(shrink, options.sets);
+  add_sets(shrink, options.overrides);
   add(shrink, "--max-runs", "N", arguments.shrink.max_runs, "Start no further step after N runs (default: 2000).")
       ->check(check_number)
       ->check(CLI::Range(1, 1'000'000));
@@ -391,7 +393,7 @@ void describe_sweep(CLI::App& sweep, CLI::App& merge, Arguments& arguments) {
   add(sweep, "--baseline", "PATH=VALUE", options.baseline,
       "Compare each cell with the cell that has this value, as in `variant=acks-1`. You can repeat this option.");
   add(sweep, "--variant", "NAME", options.variants, "Run only this variant. You can repeat this option.");
-  add_sets(sweep, options.sets);
+  add_sets(sweep, options.overrides);
   add_jobs(sweep, options.jobs);
   add_sweep_output(sweep, options.output);
   sweep.add_flag("--dry-run", options.dry_run, "Check all cells, count the runs, and estimate the time from one run.")
@@ -433,9 +435,9 @@ void describe_plot(CLI::App& plot, PlotOptions& options) {
       "line in it.");
   add(plot, "--size", "WxH", options.size, "The size in pixels. The default is 1920x1080.");
   add(plot, "--title", "TEXT", options.title, "The title. The default is the scenario's name.");
-  add_sets(plot, options.sets);
-  add_vary(plot, options.sets);
-  add_fault(plot, options.sets);
+  add_sets(plot, options.overrides);
+  add_vary(plot, options.overrides);
+  add_fault(plot, options.overrides);
   add_seed(plot, options.seed);
   add_focus(plot, options.focus);
 }
@@ -455,9 +457,9 @@ void describe_report(CLI::App& report, ReportOptions& options) {
       ->needs("--serve");
   report.add_flag("--what-if", options.remedies, kWhatIf);
   add(report, "--variant", "NAME", options.variants, "Run only this variant. You can repeat this option.");
-  add_sets(report, options.sets);
-  add_vary(report, options.sets);
-  add_fault(report, options.sets);
+  add_sets(report, options.overrides);
+  add_vary(report, options.overrides);
+  add_fault(report, options.overrides);
   add_seed(report, options.seed);
   add_focus(report, options.focus);
   for (const char* name : {"--what-if", "--variant", "--set", "--vary", "--fault", "--seed", "--focus"})
@@ -578,7 +580,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   describe_assign(command("assign"), arguments.assign);
   describe_rules(command("rules"), arguments.rules);
   command("check").add_option("FILE", arguments.check_files, "Scenario files or names of lessons.")->required();
-  add_sets(command("check"), arguments.check_sets);
+  add_sets(command("check"), arguments.check_overrides);
   command("list").add_option("WORD", arguments.words, "A question, search words, or the name of a lesson or folder.");
   command("list").add_flag("--all", arguments.all_hits,
                            "Show all hits instead of the best ones, or all lessons instead of the chapters.");

@@ -23,7 +23,8 @@ struct Arguments {
   ShrinkOptions shrink;
   SweepOptions sweep;
   std::vector<std::string> shard_files;
-  std::vector<std::string> check_files, check_sets, words, import_files, import_profiles;
+  std::vector<std::string> check_files, words, import_files, import_profiles;
+  Overrides check_overrides;
   std::string import_cluster;
   NewOptions new_file;
   PlotOptions plot;

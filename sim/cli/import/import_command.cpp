@@ -16,7 +16,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/import/import.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/import/cluster_plan.hpp"
 #include "sim/run/simulation/warm_start.hpp"
@@ -16,7 +16,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr const char* kTrialDuration = "duration=5s";
+constexpr const char* kTrialDuration = "5s";
 
 void add_trial_problem(const std::string& text, ImportTrial& trial) {
   if (!std::ranges::contains(trial.problems, text)) trial.problems.push_back(text);
@@ -65,22 +65,20 @@ void check_trial_result(const Result& result, const std::string& variant, Import
 
 }  // namespace
 
-ImportTrial try_import(const std::string& text, std::vector<std::string> sets) {
-  LoadOptions options;
-  options.sets = std::move(sets);
-  options.sets.emplace_back(kTrialDuration);
+ImportTrial try_import(const std::string& text, const std::vector<Change>& changes) {
+  LoadOptions options{{changes}};
+  options.overrides.add(Change::of_scenario("duration", kTrialDuration));
   const Loaded loaded = load_scenario("", text, options);
   ImportTrial trial;
   for (const Diagnostic& warning : loaded.diagnostics) add_trial_problem(warning.message + ".", trial);
   try {
     for (const Scenario& scenario : loaded.scenarios) {
       check_min_isr(scenario, trial);
-      if (const auto result = run_recorded(std::make_shared<const Scenario>(scenario), {}))
+      if (const auto result = run_scenario(std::make_shared<const Scenario>(scenario), {}))
         check_trial_result(*result, scenario.variant, trial);
     }
   } catch (const WarmStartFailed&) {
-    options.sets.back() = "start=cold";
-    trial = try_import(text, options.sets);
+    trial = try_import(text, {Change::of_scenario("start", "cold")});
     trial.starts_warm = false;
     const std::string idle = joined(trial.idle_clients, ", ");
     add_trial_problem("A client does not become ready." +

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/change/change.hpp"
+
 namespace kafkasim::sim {
 
 struct ImportTrial {
@@ -13,7 +15,7 @@ struct ImportTrial {
   bool starts_warm = true;             // false if a client does not become ready
 };
 
-/// Runs the first seconds of each variant. `sets` are overrides, as for --set.
-ImportTrial try_import(const std::string& text, std::vector<std::string> sets = {});
+/// Runs the first seconds of each variant.
+ImportTrial try_import(const std::string& text, const std::vector<Change>& changes = {});
 
 }  // namespace kafkasim::sim

@@ -69,7 +69,7 @@ int replay_fault(const Exercise& exercise, const Attempt& attempt, const Exercis
   RunOptions run;
   run.files = {exercise.file};
   run.variants = {*options.replay};
-  run.sets = sets_of(exercise, attempt);
+  run.overrides.changes = scenario_changes(exercise, attempt);
   run.seed = options.seed.value_or(1);
   return run_command(run, terminal);
 }

@@ -9,7 +9,7 @@
 #include "sim/course/exercise/attempt.hpp"
 #include "sim/course/exercise/setting_notes.hpp"
 #include "sim/course/lessons/course.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -11,12 +11,13 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/api/load.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/interrupt.hpp"
 #include "sim/cli/learn/explain_command.hpp"
 #include "sim/cli/learn/pager.hpp"
 #include "sim/cli/learn/prompt.hpp"
+#include "sim/cli/reported_load.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
@@ -132,7 +133,7 @@ class Learner {
   bool is_done(const Course::Step& step) const { return progress_.is_done(step.name); }
 
   bool is_missed(const Course::Step& step) const {
-    return progress_.state_of(step.question_id()) == ReviewState::missed;
+    return progress_.state_of(step.question_id()) == RepeatState::missed;
   }
 
   // After the last step, the course continues with the first one that the student has never answered.
@@ -146,7 +147,7 @@ class Learner {
   // The first variant is the step's run, and the second one its change.
   std::vector<ScenarioPtr> variants_of(const Course::Step& step) const {
     bool failed = false;
-    const auto loaded = load_files({step.file()}, {}, terminal_, failed);
+    const auto loaded = load_and_report({step.file()}, {}, terminal_, failed);
     if (failed || loaded.front().size() != 2 || loaded.front().front()->ask.empty())
       throw OutputError{step.file() + ": a step needs two variants and a question; install kafkasim again"};
     return loaded.front();
@@ -157,7 +158,7 @@ class Learner {
     RunWatch watch;
     watch.story = false;
     watch.pictures = &run.pictures;
-    run.result = *run_recorded(scenario, watch);
+    run.result = *run_scenario(scenario, watch);
     return run;
   }
 
@@ -267,7 +268,7 @@ class Learner {
   std::string progress_note(std::size_t index, Visit visit, bool is_right) const {
     std::string note;
     if (!is_right && visit != Visit::repeat) note = "This question returns later. ";
-    if (!is_right && visit == Visit::repeat) note = progress_.next_review_text(course_.steps[index].question_id());
+    if (!is_right && visit == Visit::repeat) note = progress_.next_repeat_text(course_.steps[index].question_id());
     if (visit == Visit::lookup && index + 1 < course_.steps.size())
       note += "Your bookmark stays at step " + course_.steps[bookmarked_step()].number +
               ", unless you also answer the next step.";

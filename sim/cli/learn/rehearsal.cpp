@@ -22,8 +22,8 @@ enum class SelfJudgement : std::uint8_t { knew, missed, skipped, quit };
 const std::string& progress_name(const ModelAnswer& answer, const StudentProgress& progress) {
   const std::string* name = &answer.question;
   for (const std::string& wording : answer.wordings)
-    if (progress.state_of(wording) != ReviewState::unseen &&
-        (progress.state_of(*name) == ReviewState::unseen || progress.comes_before(wording, *name)))
+    if (progress.state_of(wording) != RepeatState::unseen &&
+        (progress.state_of(*name) == RepeatState::unseen || progress.comes_before(wording, *name)))
       name = &wording;
   return *name;
 }
@@ -54,7 +54,7 @@ std::string open_heading(const std::vector<ModelAnswer>& questions, std::size_t 
   std::string heading = fmt::format("Open question {} of {}", index + 1, questions.size());
   if (answer.is_essential) heading += ", essential";
   if (progress == nullptr) return heading;
-  return heading + " (" + review_label(progress->state_of(progress_name(answer, *progress))) + ")";
+  return heading + " (" + repeat_label(progress->state_of(progress_name(answer, *progress))) + ")";
 }
 
 // Returns the sentence that says when the question returns.
@@ -64,7 +64,7 @@ std::string record_judgement(const ModelAnswer& answer, SelfJudgement judgement,
     progress.postpone(name);
   else
     progress.record_answer(name, judgement == SelfJudgement::knew);
-  return progress.next_review_text(name);
+  return progress.next_repeat_text(name);
 }
 
 SelfJudgement ask_open_question(const ModelAnswer& answer, const DrillText& text, const Terminal& terminal) {
@@ -100,7 +100,7 @@ std::string essentials_text(const std::vector<ModelAnswer>& questions, const Stu
   for (const ModelAnswer& answer : questions) {
     if (!answer.is_essential) continue;
     ++count;
-    if (progress.state_of(progress_name(answer, progress)) != ReviewState::unseen) ++seen;
+    if (progress.state_of(progress_name(answer, progress)) != RepeatState::unseen) ++seen;
   }
   return fmt::format("You have seen {} of the {} essential questions.", seen, count);
 }

@@ -68,7 +68,7 @@ int record_runs(const PlotOptions& options, const SlideOptions& slide, const Pic
   RunOptions run;
   run.files = {options.source};
   run.variants = options.variants;
-  run.sets = options.sets;
+  run.overrides = options.overrides;
   run.seed = options.seed;
   run.focus = options.focus;
   run.curves = options.metrics;
@@ -138,8 +138,8 @@ int picture_command(const PlotOptions& given, const Terminal& terminal) {
   const TemporaryResult work;
   fs::path directory = options.source;
   const bool resamples = (slide.from || slide.to) && is_repeatable(directory);
-  if (!fs::is_directory(directory) || resamples || !options.metrics.empty() || !options.sets.empty() || options.seed ||
-      options.focus) {
+  if (!fs::is_directory(directory) || resamples || !options.metrics.empty() || !options.overrides.empty() ||
+      options.seed || options.focus) {
     if (const int status = record_runs(options, slide, picture, work, terminal); status != exit_code::holds)
       return status;
     directory = work.directory();

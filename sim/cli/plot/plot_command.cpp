@@ -20,7 +20,7 @@
 #include "sim/present/plot/integrity_warnings.hpp"
 #include "sim/present/plot/plots.hpp"
 #include "sim/present/terminal/progress.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -139,10 +139,9 @@ int plot_test(const std::string& directory, const TestVerdict& verdict, const Te
 }
 
 bool chooses_one_picture(const PlotOptions& options) {
-  for (const std::vector<std::string>* list :
-       {&options.plots, &options.metrics, &options.variants, &options.clients, &options.sets})
+  for (const std::vector<std::string>* list : {&options.plots, &options.metrics, &options.variants, &options.clients})
     if (!list->empty()) return true;
-  return options.seed || options.focus ||
+  return !options.overrides.empty() || options.seed || options.focus ||
          !(options.from + options.to + options.size + options.title + options.layout).empty();
 }
 

@@ -1,13 +1,12 @@
 #include "sim/cli/review/review_command.hpp"
 
-#include <algorithm>
 #include <filesystem>
-#include <functional>
 #include <ostream>
 
 #include <fmt/format.h>
 
-#include "sim/advice/review/fix_search.hpp"
+#include "sim/advice/review/chosen_fault.hpp"
+#include "sim/advice/review/review.hpp"
 #include "sim/cli/judge_threads.hpp"
 #include "sim/cli/output/table_output.hpp"
 #include "sim/cli/plot/picture_file.hpp"
@@ -21,9 +20,7 @@
 #include "sim/present/advice/review_picture.hpp"
 #include "sim/present/advice/review_text.hpp"
 #include "sim/present/terminal/progress.hpp"
-#include "sim/present/terminal/shell_text.hpp"
-#include "sim/scenario/reader/fault_sets.hpp"
-#include "sim/scenario/reader/varied_values.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 
 namespace kafkasim::sim {
@@ -39,11 +36,11 @@ void print_review_findings(std::vector<Diagnostic> findings, const Terminal& ter
 
 // Returns nothing after it has printed errors. The warnings are left to the caller's own load unless `warns` is set.
 std::optional<Review> load_review(const RunOptions& options, bool warns, const Terminal& terminal) {
-  ReviewSource source{options.files.front(), "", options.sets, {}};
-  std::erase_if(source.sets, [](const std::string& set) { return is_fault(set); });
-  LoadedFiles loaded = read_files(
-      {source.file},
-      {.sets = source.sets, .seed = {}, .variants = options.variants, .checks_varied = !options.is_unchanged_rerun});
+  ReviewSource source{options.files.front(), "", options.overrides.without_fault(), {}};
+  LoadedFiles loaded = load_files({source.file}, {.overrides = source.overrides,
+                                                  .seed = {},
+                                                  .variants = options.variants,
+                                                  .checks_varied = !options.is_unchanged_rerun});
   if (warns || loaded.scenarios.empty()) print_review_findings(loaded.findings, terminal);
   if (loaded.scenarios.empty()) return std::nullopt;
   source.text = std::move(loaded.texts.front());
@@ -78,7 +75,7 @@ class ReviewCommand {
     RunOptions run;
     run.files = {scenario_file(options_.file)};
     run.variants = options_.variants;
-    run.sets = options_.sets;
+    run.overrides = options_.overrides;
     run = with_saved_run(std::move(run), terminal_);
     reject_journal(run, "review");
     if (run.files.size() > 1)
@@ -93,73 +90,82 @@ class ReviewCommand {
       picture_->check();
       require_room_for_designs(*review);
     }
-    try {
-      with_progress([&](const JudgeHost& host) { run_review(*review, {options_.seeds}, host); });
-      terminal_.err << review_warning_lines(*review);
-      print_rows(*review);  // the search can take many times as long as the review
-      if (options_.fix) with_progress([&](const JudgeHost& host) { add_fix(*review, host); });
-    } catch (const RunStopped& stopped) {
-      if (review->designs.front().rows.front().runs.empty()) throw;
-      const WritingResults writing;
-      const char* state = has_rows_ ? "the search for changes has not finished, and no file was written"
-                                    : "the output has only the finished rows, and no file was written";
-      if (!has_rows_) print_rows(*review);
-      print_ending(*review, false);
-      throw RunStopped{stopped.reason(), std::string{stopped.what()} + (*stopped.what() == '\0' ? "" : "\n  ") + state};
-    }
-    print_ending(*review, true);
-    if (table_.is_requested() && !table_.is_printed()) write_table(*review);
-    if (picture_) picture_->write(review_chart(*review), terminal_);
-    const RowVerdict verdict = review->verdict();
+    return finish(review_with_progress(std::move(*review)));
+  }
+
+ private:
+  ReviewOutcome review_with_progress(Review pending) {
+    Progress progress{terminal_};
+    const ProgressLine line{progress};
+    const auto print_table = [&](const Review& review) {
+      progress.clear();
+      terminal_.err << review_warning_lines(review);
+      print_rows(review);
+    };
+    return run_review(std::move(pending), {.seeds = options_.seeds, .searches_fix = options_.fix},
+                      host_with_progress(options_.jobs, progress), print_table);
+  }
+
+  int finish(const ReviewOutcome& outcome) {
+    const Review& review = outcome.review;
+    if (outcome.stop) stop_early(review, *outcome.stop);
+    if (outcome.fix) add_fix(review, *outcome.fix);
+    print_ending(review, true);
+    if (table_.is_requested() && !table_.is_printed()) write_table(review);
+    if (picture_) picture_->write(review_chart(review), terminal_);
+    const RowVerdict verdict = review.verdict();
     return verdict == RowVerdict::failed   ? exit_code::fails
            : verdict == RowVerdict::passed ? exit_code::holds
                                            : exit_code::limit;
   }
 
- private:
+  [[noreturn]] void stop_early(const Review& review, const RunStopped& stopped) {
+    if (review.designs.front().rows[kRowWithoutFault].runs.empty()) throw stopped;
+    const WritingResults writing;
+    const char* state = has_rows_ ? "the search for changes has not finished, and no file was written"
+                                  : "the output has only the finished rows, and no file was written";
+    if (!has_rows_) print_rows(review);
+    print_ending(review, false);
+    throw RunStopped{stopped.reason(), std::string{stopped.what()} + (*stopped.what() == '\0' ? "" : "\n  ") + state};
+  }
+
   static bool is_one_design(const Review& review) {
-    return review.designs.size() == 1 && std::ranges::none_of(review.source.sets, is_varied);
+    return review.designs.size() == 1 && review.source.overrides.varied.empty();
   }
 
   // The scenario and its changes, as arguments. A user must save standard input to a file first.
-  static std::string design_arguments(const std::string& file, const std::vector<std::string>& sets) {
-    return " " + (file == "-" ? "FILE" : shell_path(short_name(file))) + set_options(sets);
+  static std::string design_arguments(const std::string& file, const Overrides& overrides) {
+    return " " + (file == "-" ? "FILE" : shell_path(short_name(file))) + override_options(overrides);
   }
 
-  std::string review_line(const std::string& file, const std::vector<std::string>& sets,
-                          std::optional<SeedRange> seeds) const {
-    const std::string words = "kafkasim review" + design_arguments(file, sets) + variant_options(options_.variants);
+  std::string review_line(const std::string& file, const Overrides& overrides, std::optional<SeedRange> seeds) const {
+    const std::string words =
+        "kafkasim review" + design_arguments(file, overrides) + variant_options(options_.variants);
     return seeds ? fmt::format("{} --seeds {}..{}", words, seeds->first, seeds->second) : words;
   }
 
   std::string own_line(const Review& review) const {
-    return review_line(review.source.file, review.source.sets, options_.seeds);
+    return review_line(review.source.file, review.source.overrides, options_.seeds);
   }
 
-  void add_fix(Review& review, const JudgeHost& host) {
-    fix_ = find_fix(review, options_.seeds.value_or(SeedRange{1, review.designs.front().design.seeds}), host);
+  void add_fix(const Review& review, const ReviewFix& found) {
+    fix_ = describe_fix(review, found);
     // A goal may fail only with one of the new seeds.
     if (!fix_->changes.empty())
-      fix_->command = review_line(review.source.file, fix_->sets,
+      fix_->command = review_line(review.source.file, found.changed.source.overrides,
                                   fix_->verdict == RowVerdict::failed ? fix_->seeds : options_.seeds);
   }
 
   std::vector<SuggestedCommand> next_commands(const Review& review) const {
     if (fix_ && !fix_->command.empty()) return {{fix_->command}};
     if (const std::string worst = worst_run_options(review); !worst.empty()) {
-      const SuggestedCommand why{"kafkasim why" + design_arguments(review.source.file, review.source.sets) + worst,
+      const SuggestedCommand why{"kafkasim why" + design_arguments(review.source.file, review.source.overrides) + worst,
                                  {"summary.next.also", {{"commands", "run, plot"}}}};
       if (fix_ || !is_one_design(review)) return {why};
       return {{own_line(review) + " --fix"}, why};
     }
     if (table_.is_requested() || picture_) return {};
     return {{own_line(review) + " --table review.md -o review.png"}};
-  }
-
-  void with_progress(const std::function<void(const JudgeHost&)>& work) const {
-    Progress progress{terminal_};
-    const ProgressLine line{progress};
-    work(host_with_progress(options_.jobs, progress));
   }
 
   TextOptions text_options(std::vector<SuggestedCommand> next) const {
@@ -200,7 +206,7 @@ class ReviewCommand {
   const Terminal& terminal_;
   TableOutput table_;
   std::optional<PictureFile> picture_;
-  std::optional<ReviewFix> fix_;
+  std::optional<FixReport> fix_;
   bool has_rows_ = false;  // print_rows() was called
 };
 
@@ -211,30 +217,28 @@ int review_command(const ReviewOptions& options, const Terminal& terminal) {
 }
 
 bool resolve_fault(RunOptions& options, const Terminal& terminal) {
-  const auto given =
-      std::find_if(options.sets.rbegin(), options.sets.rend(), [](const auto& set) { return is_fault(set); });
-  if (given == options.sets.rend()) return true;
+  if (!options.overrides.fault) return true;
   if (options.files.size() > 1) throw OutputError{"--fault: give only one scenario"};
   if (options.seeds)
     throw OutputError{"--fault: each seed has its own target and time; use --seed N, or kafkasim review --seeds"};
   if (options.focus) throw OutputError{"--fault: a run of a review needs its whole load; leave out --focus"};
-  const std::string name = fault_name(*given);
+  const std::string name = options.overrides.fault->name;
   std::optional<Review> review = load_review(options, false, terminal);
   if (!review) return false;
-  options.sets = review->source.sets;
+  options.overrides = review->source.overrides;
   Progress progress{terminal};
   const ProgressLine line{progress};
   ChosenFault chosen =
       choose_fault_run(std::move(*review), name, options.seed, host_with_progress(options.jobs, progress));
-  options.sets.push_back(std::move(chosen.set));
+  options.overrides.fault = std::move(chosen.fault);
   options.seed = chosen.seed;
   return true;
 }
 
-bool check_review(const std::string& file, const std::vector<std::string>& sets, const Terminal& terminal) {
+bool check_review(const std::string& file, const Overrides& overrides, const Terminal& terminal) {
   RunOptions options;
   options.files = {file};
-  options.sets = sets;
+  options.overrides = overrides;
   const std::optional<Review> review = load_review(options, false, terminal);
   if (review) check_own_faults(*review);
   return review.has_value();

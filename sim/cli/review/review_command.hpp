@@ -14,7 +14,8 @@ namespace kafkasim::sim {
 
 struct ReviewOptions {
   std::string file;
-  std::vector<std::string> variants, sets;
+  std::vector<std::string> variants;
+  Overrides overrides;
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds;  // first and last
   std::size_t jobs = 0;                                          // 0 = all cores
   std::string table;                                             // see TableOutput
@@ -26,11 +27,11 @@ struct ReviewOptions {
 /// The status is 1 if a goal fails, and else 4 if a row was not tested. `fix` does not change it.
 int review_command(const ReviewOptions& options, const Terminal& terminal);
 
-/// If the sets name a fault, chooses its run, and adds its changes and its seed. Returns false after it has printed the
-/// errors of the scenario. Throws OutputError if the fault cannot run.
+/// If the options name a fault, chooses its run, and adds its changes and its seed. Returns false after it has printed
+/// the errors of the scenario. Throws OutputError if the fault cannot run.
 bool resolve_fault(RunOptions& options, const Terminal& terminal);
 
 /// For `check`: prints the errors of the key `review`, and returns whether there is none.
-bool check_review(const std::string& file, const std::vector<std::string>& sets, const Terminal& terminal);
+bool check_review(const std::string& file, const Overrides& overrides, const Terminal& terminal);
 
 }  // namespace kafkasim::sim

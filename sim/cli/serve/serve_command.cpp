@@ -13,6 +13,7 @@
 #include "core/base/invariant.hpp"
 #include "sim/api/load.hpp"
 #include "sim/cli/interrupt.hpp"
+#include "sim/cli/reported_load.hpp"
 #include "sim/cli/saved_run.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -71,9 +72,9 @@ class DefaultScenario {
 // Keeps the first variant, unless the options name one. Returns null after it has printed errors.
 ScenarioPtr load_served(RunOptions& run, const Terminal& terminal, std::vector<std::string>& texts) {
   bool failed = false;
-  std::vector<std::vector<ScenarioPtr>> files =
-      load_files(run.files, {.sets = run.sets, .seed = run.seed, .variants = run.variants, .served = true}, terminal,
-                 failed, &texts);
+  std::vector<std::vector<ScenarioPtr>> files = load_and_report(
+      run.files, {.overrides = run.overrides, .seed = run.seed, .variants = run.variants, .served = true}, terminal,
+      failed, &texts);
   if (failed) return nullptr;
   keep_variants(files.front(), run.variants);
   const ScenarioPtr& scenario = files.front().front();
@@ -118,9 +119,9 @@ class ServedRecording {
 
 ScenarioPtr load_told(const RunOptions& run, const std::string& text, const std::vector<std::string>& told,
                       std::string& problem) {
-  Loaded loaded =
-      load_scenario(run.files.front(), text,
-                    {.sets = run.sets, .seed = run.seed, .variants = run.variants, .served = true, .told = told});
+  Loaded loaded = load_scenario(
+      run.files.front(), text,
+      {.overrides = run.overrides, .seed = run.seed, .variants = run.variants, .served = true, .told = told});
   for (Scenario& scenario : loaded.scenarios)
     if (run.variants.empty() || scenario.variant == run.variants.front())
       return std::make_shared<const Scenario>(std::move(scenario));
@@ -264,7 +265,7 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
   // The verdict comes from a replay, so it is exactly that of `kafkasim run DIR`.
   if (!run.out.empty()) {
     run.files = {run.out};
-    run.sets.clear();
+    run.overrides = {};
     run.seed.reset();
   }
   if (const wire::Journal& journal = *run.replay->journal; !run.quiet && journal.size() > kQuickReplayBytes)

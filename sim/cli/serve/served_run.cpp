@@ -2,6 +2,7 @@
 
 #include <ostream>
 
+#include "sim/cli/reported_load.hpp"
 #include "sim/cli/saved_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -30,9 +31,11 @@ std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optiona
                                                const Terminal& terminal, bool& failed,
                                                std::vector<std::string>& texts) {
   if (!options.replay && options.journal.empty()) {
-    const LoadOptions load{
-        .sets = options.sets, .seed = seed, .variants = options.variants, .checks_varied = !options.is_unchanged_rerun};
-    std::vector<std::vector<ScenarioPtr>> files = load_files(options.files, load, terminal, failed, &texts);
+    const LoadOptions load{.overrides = options.overrides,
+                           .seed = seed,
+                           .variants = options.variants,
+                           .checks_varied = !options.is_unchanged_rerun};
+    std::vector<std::vector<ScenarioPtr>> files = load_and_report(options.files, load, terminal, failed, &texts);
     for (std::vector<ScenarioPtr>& variants : files) {
       if (options.focus) set_focus(variants);
       if (!options.stopped_result.empty()) repeat_stops(options.stopped_result, variants);
@@ -41,17 +44,20 @@ std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optiona
   }
   if (options.focus) reject_journal(options, "--focus");
   const auto journal = options.replay ? options.replay->journal : load_journal(options.journal, terminal);
-  const LoadOptions served{
-      .sets = options.sets, .seed = seed, .variants = options.variants, .served = true, .told = journal->told()};
+  const LoadOptions served{.overrides = options.overrides,
+                           .seed = seed,
+                           .variants = options.variants,
+                           .served = true,
+                           .told = journal->told()};
   // `serve` has printed the warnings.
-  if (LoadedFiles loaded = read_files(options.files, served); !loaded.scenarios.empty()) {
+  if (LoadedFiles loaded = load_files(options.files, served); !loaded.scenarios.empty()) {
     texts = std::move(loaded.texts);
     keep_variants(loaded.scenarios.front(), options.variants);
     const Scenario& scenario = *loaded.scenarios.front().front();
     if (!options.replay) options.replay = std::make_shared<wire::Replay>(wire::prepare_replay(scenario, journal));
     return {{wire::with_journal(scenario, *options.replay)}};
   }
-  return load_files(options.files, served, terminal, failed, &texts);
+  return load_and_report(options.files, served, terminal, failed, &texts);
 }
 
 void check_replay(const RunOptions& options, const Result& result, const Terminal& terminal) {

@@ -10,7 +10,7 @@
 
 namespace kafkasim::sim {
 
-/// As load_files(). If the options have a journal, the scenario replays it. Throws OutputError if that is invalid.
+/// As load_and_report(). If the options have a journal, the scenario replays it. Throws OutputError if that is invalid.
 std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optional<std::uint64_t> seed,
                                                const Terminal& terminal, bool& failed, std::vector<std::string>& texts);
 

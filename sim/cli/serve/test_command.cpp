@@ -7,6 +7,7 @@
 #include "sim/api/load.hpp"
 #include "sim/apptest/application_test.hpp"
 #include "sim/apptest/bugs.hpp"
+#include "sim/cli/reported_load.hpp"
 #include "sim/cli/serve/serve_command.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -51,8 +52,7 @@ int test_command(TestOptions options, const Terminal& terminal) {
     throw OutputError{"--advertise: `test` advertises the ports that it listens on, so give only the host"};
   if (!options.file.empty()) {
     bool failed = false;
-    load_files({options.file = scenario_file(options.file)}, {.sets = {}, .seed = {}, .served = true}, terminal,
-               failed);
+    load_and_report({options.file = scenario_file(options.file)}, {.served = true}, terminal, failed);
     if (failed) return exit_code::usage;
   }
   require_replaceable(options.processes.witness, FileAuthor::unknown, "--witness");  // the application writes to it

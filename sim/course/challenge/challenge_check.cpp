@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/course/challenge/challenge_json.hpp"
 #include "sim/record/replay/record_picture.hpp"
 #include "sim/record/result/table/measurements.hpp"
@@ -67,7 +67,7 @@ class ChallengeCheck {
       is_stopped_ = is_stopped_ || !go_on_(now);
       return !is_stopped_ && !size_watch.has_given_up();
     };
-    std::optional<Result> result = run_recorded(with_challenge_goal(variant), watch);
+    std::optional<Result> result = run_scenario(with_challenge_goal(variant), watch);
     if (is_stopped_) return std::nullopt;
     if (!result || pictures.empty()) {
       reject(variant, result && !size_watch.has_given_up()

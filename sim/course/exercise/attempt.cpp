@@ -113,17 +113,18 @@ std::vector<std::string> changes_of(const Exercise& exercise, const Attempt& att
   return changes;
 }
 
-std::vector<std::string> sets_of(const Exercise& exercise, const Attempt& attempt) {
-  std::vector<std::string> sets;
+std::vector<Change> scenario_changes(const Exercise& exercise, const Attempt& attempt) {
+  std::vector<Change> changes;
   for (std::size_t i = 0; i < attempt.size(); ++i) {
     const ExerciseSetting& setting = exercise.settings[i];
     if (attempt[i] == setting.start) continue;
-    const std::string& yaml = yaml_of(setting, attempt[i]);
-    if (yaml.starts_with('{') && yaml_of(setting, setting.start).starts_with('{'))
-      sets.push_back(setting.path + "=null");  // --set would merge the two maps
-    sets.push_back(setting.path + "=" + yaml);
+    const KeyPath path = KeyPath::parse(setting.path);
+    const Change start{path, yaml_of(setting, setting.start)}, chosen{path, yaml_of(setting, attempt[i])};
+    if (start.value().is_map() && chosen.value().is_map())
+      changes.push_back(Change::removal(path));  // the two maps would be merged
+    changes.push_back(chosen);
   }
-  return sets;
+  return changes;
 }
 
 std::int64_t cost_of(const Exercise& exercise, const Attempt& attempt) {
@@ -134,7 +135,7 @@ std::int64_t cost_of(const Exercise& exercise, const Attempt& attempt) {
 }
 
 AttemptScenarios scenarios_of(const Exercise& exercise, const Attempt& attempt) {
-  LoadedFiles loaded = read_files({exercise.file}, {sets_of(exercise, attempt), {}});
+  LoadedFiles loaded = load_files({exercise.file}, {{scenario_changes(exercise, attempt)}});
   for (const Diagnostic& finding : loaded.findings)
     if (finding.severity == Diagnostic::Severity::error) return {{}, finding.message};
   return {std::move(loaded.scenarios.front()), "", std::move(loaded.findings)};

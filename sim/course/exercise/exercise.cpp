@@ -14,7 +14,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/goal_labels.hpp"
-#include "sim/scenario/reader/overrides.hpp"
+#include "sim/scenario/reader/tree_changes.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -305,7 +305,7 @@ void try_choices(const Exercise& exercise, const Node& root, Diagnostics& diagno
     for (const std::string& value : sample_values(setting)) {
       const auto rejection = [&](Attempt attempt) {
         attempt[i] = value;
-        return first_error(exercise.file, text, sets_of(exercise, attempt));
+        return first_error(exercise.file, text, scenario_changes(exercise, attempt));
       };
       if (const std::string reason = rejection(exercise.start);
           !reason.empty() && !rejection(exercise.solution).empty())
@@ -332,7 +332,7 @@ bool is_exercise(const std::string& text) {
 }
 
 LoadedExercise read_exercise(const std::string& file, bool tries_choices) {
-  LoadedFiles loaded = read_files({file}, {});
+  LoadedFiles loaded = load_files({file}, {});
   if (loaded.scenarios.empty()) return {std::nullopt, std::move(loaded.findings)};
   Diagnostics diagnostics;
   diagnostics.add_source(file, loaded.texts.front());

@@ -38,7 +38,7 @@ void write_exercise(JsonWriter& json, const Exercise& exercise, const Attempt& a
                {"cost", cost_of(exercise, attempt)},
                {"seeds", kExerciseSeeds},
                {"changes", changes_of(exercise, attempt)},
-               {"sets", sets_of(exercise, attempt)},
+               {"sets", change_texts(scenario_changes(exercise, attempt))},
                {"rejection", scenarios_of(exercise, attempt).rejection}});
   json.key("goals").begin_array();
   for (const Exercise::Goal& goal : exercise.goals) json.record({{"label", goal.label}, {"faults", goal.faults}});

@@ -13,7 +13,7 @@
 #include "sim/course/lessons/installed_files.hpp"
 #include "sim/course/lessons/lessons.hpp"
 #include "sim/course/search/words.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/reader/reader.hpp"
 

@@ -14,22 +14,22 @@ std::int64_t local_day() {
   return (now + local.tm_gmtoff) / kSecondsInDay;
 }
 
-QuestionReview after_right_answer(QuestionReview review, std::int64_t today) {
+Repetition after_right_answer(Repetition repetition, std::int64_t today) {
   constexpr std::int64_t kIntervalDays[] = {1, 3, 7, 14, 30, 60, 120};
-  if (today < review.due) return review;
-  const std::int64_t index = std::min<std::int64_t>(review.streak, std::ssize(kIntervalDays) - 1);
-  return {review.streak + 1, today + kIntervalDays[index]};
+  if (today < repetition.due) return repetition;
+  const std::int64_t index = std::min<std::int64_t>(repetition.streak, std::ssize(kIntervalDays) - 1);
+  return {repetition.streak + 1, today + kIntervalDays[index]};
 }
 
-const char* review_label(ReviewState state) {
+const char* repeat_label(RepeatState state) {
   switch (state) {
-    case ReviewState::missed:
+    case RepeatState::missed:
       return "missed last time";
-    case ReviewState::due:
-      return "due for review";
-    case ReviewState::unseen:
+    case RepeatState::due:
+      return "due again";
+    case RepeatState::unseen:
       return "new";
-    case ReviewState::not_due:
+    case RepeatState::not_due:
       return "not due yet";
   }
   return "";

@@ -6,9 +6,9 @@
 namespace kafkasim::sim {
 
 /// The drill asks its questions in this order.
-enum class ReviewState : std::uint8_t { missed, due, unseen, not_due };
+enum class RepeatState : std::uint8_t { missed, due, unseen, not_due };
 
-struct QuestionReview {
+struct Repetition {
   std::int64_t streak = 0;  // the right answers since the last wrong one, without early ones
   std::int64_t due = 0;     // a day, as local_day() counts it
 };
@@ -17,8 +17,8 @@ struct QuestionReview {
 std::int64_t local_day();
 
 /// An answer before the due day changes nothing, so repeating a question on one day does not extend its interval.
-QuestionReview after_right_answer(QuestionReview review, std::int64_t today);
+Repetition after_right_answer(Repetition repetition, std::int64_t today);
 
-const char* review_label(ReviewState state);
+const char* repeat_label(RepeatState state);
 
 }  // namespace kafkasim::sim

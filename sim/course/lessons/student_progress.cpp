@@ -28,12 +28,12 @@ bool is_string_list(const JsonValue& list) {
   return list.text().starts_with('[') && list.strings().size() == list.elements().size();
 }
 
-bool is_review_table(const JsonValue& reviews) {
+bool is_repetition_table(const JsonValue& repetitions) {
   constexpr std::uint64_t kTooLarge = 1'000'000'000;
-  for (const std::string& question : reviews.keys())
+  for (const std::string& question : repetitions.keys())
     for (const char* field : {"streak", "due"})
-      if (reviews[question][field].unsigned_integer().value_or(kTooLarge) >= kTooLarge) return false;
-  return reviews.is_object();
+      if (repetitions[question][field].unsigned_integer().value_or(kTooLarge) >= kTooLarge) return false;
+  return repetitions.is_object();
 }
 
 bool is_exercise_table(const JsonValue& exercises) {
@@ -49,9 +49,9 @@ ExerciseProgress stored_exercise(const JsonValue& entry) {
   return {entry["solved"].text() == "true", entry["hints"].unsigned_integer().value_or(0), entry["changes"].strings()};
 }
 
-QuestionReview stored_review(const JsonValue& review) {
-  return {static_cast<std::int64_t>(review["streak"].unsigned_integer().value_or(0)),
-          static_cast<std::int64_t>(review["due"].unsigned_integer().value_or(0))};
+Repetition stored_repetition(const JsonValue& repetition) {
+  return {static_cast<std::int64_t>(repetition["streak"].unsigned_integer().value_or(0)),
+          static_cast<std::int64_t>(repetition["due"].unsigned_integer().value_or(0))};
 }
 
 }  // namespace
@@ -61,22 +61,22 @@ StudentProgress::StudentProgress(const Terminal& terminal) : terminal_{terminal}
 bool StudentProgress::is_done(const std::string& step) const { return std::ranges::contains(done_, step); }
 
 std::int64_t StudentProgress::due_day(const std::string& question) const {
-  const auto review = reviews_.find(question);
-  return review == reviews_.end() ? today_ : review->second.due;
+  const auto repetition = repetitions_.find(question);
+  return repetition == repetitions_.end() ? today_ : repetition->second.due;
 }
 
-ReviewState StudentProgress::state_of(const std::string& question) const {
-  if (std::ranges::contains(missed_, question)) return ReviewState::missed;
-  if (!reviews_.contains(question)) return ReviewState::unseen;
-  return due_day(question) <= today_ ? ReviewState::due : ReviewState::not_due;
+RepeatState StudentProgress::state_of(const std::string& question) const {
+  if (std::ranges::contains(missed_, question)) return RepeatState::missed;
+  if (!repetitions_.contains(question)) return RepeatState::unseen;
+  return due_day(question) <= today_ ? RepeatState::due : RepeatState::not_due;
 }
 
 bool StudentProgress::comes_before(const std::string& question, const std::string& other) const {
-  const ReviewState state = state_of(question), other_state = state_of(other);
+  const RepeatState state = state_of(question), other_state = state_of(other);
   return state != other_state ? state < other_state : due_day(question) < due_day(other);
 }
 
-std::string StudentProgress::next_review_text(const std::string& question) const {
+std::string StudentProgress::next_repeat_text(const std::string& question) const {
   if (!saves_) return "";
   const std::int64_t days = due_day(question) - today_;
   if (days <= 0) return "This question returns in your next session.";
@@ -101,9 +101,9 @@ void StudentProgress::record_answer(const std::string& question, bool is_right) 
   update([&] {
     std::erase(missed_, question);
     if (is_right) {
-      reviews_[question] = after_right_answer(reviews_[question], today_);
+      repetitions_[question] = after_right_answer(repetitions_[question], today_);
     } else {
-      reviews_.erase(question);
+      repetitions_.erase(question);
       missed_.push_back(question);
     }
   });
@@ -112,8 +112,8 @@ void StudentProgress::record_answer(const std::string& question, bool is_right) 
 void StudentProgress::postpone(const std::string& question) {
   update([&] {
     std::erase(missed_, question);
-    QuestionReview& review = reviews_[question];
-    review.due = std::max(review.due, today_ + 1);
+    Repetition& repetition = repetitions_[question];
+    repetition.due = std::max(repetition.due, today_ + 1);
   });
 }
 
@@ -130,8 +130,9 @@ std::string StudentProgress::json_text() const {
   JsonWriter json;
   json.begin_object();
   json.fields({{"format", kProgressFormat}, {"step", step_}, {"done", done_}, {"missed", missed_}});
-  json.key("reviews").named(
-      reviews_, [&](const QuestionReview& review) { json.record({{"streak", review.streak}, {"due", review.due}}); });
+  json.key("reviews").named(repetitions_, [&](const Repetition& repetition) {
+    json.record({{"streak", repetition.streak}, {"due", repetition.due}});
+  });
   json.key("exercises").named(exercises_, [&](const ExerciseProgress& state) {
     json.record({{"solved", state.is_solved}, {"hints", state.hints}, {"changes", state.changes}});
   });
@@ -146,24 +147,25 @@ void StudentProgress::load() {
     step_.clear();
     done_.clear();
     missed_.clear();
-    reviews_.clear();
+    repetitions_.clear();
     exercises_.clear();
     return;
   }
   const JsonValue stored = stored_progress(JsonValue::parse(read_first_bytes(file_, kMaxBytes)));
   const std::uint64_t format = stored["format"].unsigned_integer().value_or(0);
-  const JsonValue reviews = stored["reviews"], exercises = stored["exercises"];
+  const JsonValue repetitions = stored["reviews"], exercises = stored["exercises"];
   if (format > kProgressFormat) {
     stop_saving(file_.string() + " was written by a newer kafkasim");
   } else if (format == 0 || !is_string_list(stored["done"]) || !is_string_list(stored["missed"]) ||
-             !is_review_table(reviews) || !is_exercise_table(exercises)) {
+             !is_repetition_table(repetitions) || !is_exercise_table(exercises)) {
     stop_saving(file_.string() + " is damaged or cannot be read; kafkasim learn --reset removes it");
   } else {
     step_ = stored["step"].string();
     done_ = stored["done"].strings();
     missed_ = stored["missed"].strings();
-    reviews_.clear();
-    for (const std::string& question : reviews.keys()) reviews_[question] = stored_review(reviews[question]);
+    repetitions_.clear();
+    for (const std::string& question : repetitions.keys())
+      repetitions_[question] = stored_repetition(repetitions[question]);
     exercises_.clear();
     for (const std::string& key : exercises.keys()) exercises_[key] = stored_exercise(exercises[key]);
   }

@@ -31,11 +31,11 @@ class StudentProgress {
   const std::string& step() const { return step_; }
   bool is_done(const std::string& step) const;
   /// A question of the drill is named "LESSON#NUMBER", and an open question by its text.
-  ReviewState state_of(const std::string& question) const;
+  RepeatState state_of(const std::string& question) const;
   /// Orders by state, and then by due day.
   bool comes_before(const std::string& question, const std::string& other) const;
   /// A sentence that says when an answered question returns. It is empty if the progress is not saved.
-  std::string next_review_text(const std::string& question) const;
+  std::string next_repeat_text(const std::string& question) const;
   bool is_saved() const { return saves_; }
   ExerciseProgress exercise(const std::string& key) const;
 
@@ -61,7 +61,7 @@ class StudentProgress {
   std::string step_;
   std::vector<std::string> done_, missed_;
   std::map<std::string, ExerciseProgress> exercises_;
-  std::map<std::string, QuestionReview> reviews_;  // without the missed questions
+  std::map<std::string, Repetition> repetitions_;  // without the missed questions
   std::int64_t today_ = local_day();               // of the last change, so it is constant while questions are sorted
 };
 

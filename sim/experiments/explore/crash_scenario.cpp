@@ -8,8 +8,8 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
 #include "sim/scenario/reader/config_files.hpp"
-#include "sim/scenario/reader/overrides.hpp"
 #include "sim/scenario/reader/reader.hpp"
+#include "sim/scenario/reader/tree_changes.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/verbs/verbs.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -84,12 +84,12 @@ CrashScenario::CrashScenario(const ExploredFile& file) : path_{file.path}, each_
   Diagnostics ignored;  // the diagnostics were reported when the file was first loaded
   root_ = parse_yaml(file.path, file.text, ignored);
   expand_config_files(ignored, root_, folder_of(file.path));
-  const std::vector<std::string> sets = sets_of_variant(root_, file.sets, file.variant);
+  const std::vector<Change> changes = changes_of_variant(root_, file.overrides, file.variant);
   if (const Node* variants = root_.find("variants"); variants != nullptr && !file.variant.empty()) {
     const Node chosen = *variants->find(variant_of_file(file.variant));
     for (const Field& setting : chosen.fields) set_path(ignored, root_, setting.key, setting.value, setting.place);
   }
-  for (const std::string& set : sets) apply_set(ignored, root_, set, folder_of(file.path));
+  for (const Change& change : changes) apply_change(ignored, root_, change, folder_of(file.path));
   std::erase_if(root_.fields, [](const Field& field) { return std::ranges::contains(kRemovedKeys, field.key); });
   set_field(root_, "seed", scalar_node(std::to_string(file.seed)));
   redact_values(root_);

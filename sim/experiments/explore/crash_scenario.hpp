@@ -9,6 +9,7 @@
 
 #include "core/base/time.hpp"
 #include "sim/experiments/crash_points/covered_record.hpp"
+#include "sim/scenario/change/overrides.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -18,8 +19,8 @@ namespace kafkasim::sim {
 struct ExploredFile {
   std::string path;
   std::string text;
-  std::vector<std::string> sets;  // PATH=VALUE
-  std::string variant;            // empty if the file has no variants
+  Overrides overrides;
+  std::string variant;  // empty if the file has no variants
   std::uint64_t seed = 1;
   bool each_record = false;  // whether applications wake up after each record
 };

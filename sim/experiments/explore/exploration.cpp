@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/analysis/problems/problems.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -94,7 +94,7 @@ bool try_all(const ExplorePlan& plan, const CrashScenario& file, Exploration& fo
 // Prefers a finding that blames the crash, because the run may have the same symptom without it.
 std::optional<Problem> problem_of_crash(const std::shared_ptr<const Scenario>& scenario, const std::string& client,
                                         SymptomKind kind) {
-  const std::optional<Result> result = run_recorded(scenario, RunWatch{});
+  const std::optional<Result> result = run_scenario(scenario, RunWatch{});
   const auto rank = [&](const Finding& finding) {
     return std::pair{finding.entries.contains(scenario->timeline.size() - 1), finding.amount};
   };

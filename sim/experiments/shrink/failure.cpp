@@ -5,7 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "sim/advice/symptoms/symptom.hpp"
+#include "sim/advice/symptoms/expectation_symptom.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/expression/expression.hpp"
@@ -23,10 +25,8 @@ std::string without_characters(std::string text, std::string_view characters) {
 // An expectation in the timeline has only the text of its value.
 bool is_numeric(const Failure& failure) { return failure.number || failure.value.find_first_of("0123456789") == 0; }
 
-Side side_of(const Failure& failure) {
-  ParseError error;
-  const std::optional<Line> line = parse_line(failure.expectation, error);
-  if (!line || !is_numeric(failure)) return Side::unknown;
+Side side_of(const Failure& failure, const Line* line) {
+  if (line == nullptr || !is_numeric(failure)) return Side::unknown;
   const Comparison& comparison = line->comparison;
   // Less load also lowers a bound that is a metric, so neither side shows a lack of load.
   if (comparison.right.kind != Expression::Kind::literal) return Side::unknown;
@@ -60,7 +60,7 @@ Failure failure_of(const Result& result, std::size_t index) {
   const ExpectationResult& expected = result.expectations[index];
   Failure failure{.expectation = expected.text, .value = expected.value, .line = expected.line};
   if (expected.measured.is_number()) failure.number = expected.measured.number;
-  failure.side = side_of(failure);
+  failure.side = side_of(failure, expected.condition.get());
   const Symptom symptom = expectation_symptom(result, index);
   if (const Finding* finding = symptom.expects_more ? nullptr : select(result, symptom).finding) {
     failure.symptom = symptom.kind;
@@ -71,7 +71,7 @@ Failure failure_of(const Result& result, std::size_t index) {
 
 std::optional<std::size_t> select_expectation(const Result& result, const std::string& wanted) {
   if (wanted.empty()) {
-    const std::optional<Symptom> symptom = default_symptom(result, "");
+    const std::optional<Symptom> symptom = asked_symptom(result, {}, "");
     return symptom ? symptom->expectation : std::nullopt;
   }
   const std::vector<std::size_t> matches = named_expectations(result, wanted);

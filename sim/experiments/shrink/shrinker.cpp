@@ -8,7 +8,7 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/advice/symptoms/timeline_entries.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
@@ -64,7 +64,7 @@ TrialRun run_trial(const ScenarioPtr& scenario, bool with_findings, const std::f
   watch.story = with_findings;
   watch.go_on = [&](std::uint64_t events, Instant /*now*/) { return go_on(trial.events = events); };
   try {
-    trial.result = run_recorded(scenario, watch);
+    trial.result = run_scenario(scenario, watch);
     if (trial.result) trial.events = trial.result->events;
   } catch (const InvariantViolation& violation) {
     const std::string_view text = violation.what();
@@ -143,7 +143,7 @@ class Shrinker {
     for (const ExpectLine& line : plan_.scenario->expect)
       if (!original_.invariant.empty() || (expectations.empty() && line.text == original_.expectation))
         expectations.push_back(line);
-    ShrinkCandidate first = read(tree_of_run(*plan_.scenario, plan_.text, plan_.sets, expectations));
+    ShrinkCandidate first = read(tree_of_run(*plan_.scenario, plan_.text, plan_.overrides, expectations));
     if (!first.scenario) throw OutputError{say("shrink.invalid-copy", {{"error", first.error}})};
     shrunk_.before = first.complexity;
     if (!try_candidate(std::move(first))) throw OutputError{say("shrink.not-reproduced")};

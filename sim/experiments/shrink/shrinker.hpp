@@ -20,11 +20,11 @@
 namespace kafkasim::sim {
 
 struct ShrinkPlan {
-  ScenarioPtr scenario;           // one variant, with its seed
-  std::string text;               // of the scenario's file
-  std::vector<std::string> sets;  // the --set arguments with which it was read
-  std::string expectation;        // as for select_expectation()
-  std::size_t max_runs = 0;       // the budget of the search; the checks of its result are not counted
+  ScenarioPtr scenario;      // one variant, with its seed
+  std::string text;          // of the scenario's file
+  Overrides overrides;       // with which it was read
+  std::string expectation;   // as for select_expectation()
+  std::size_t max_runs = 0;  // the budget of the search; the checks of its result are not counted
   std::size_t jobs = 1;
   /// The calling thread calls this a few times a second, with the runs so far and the size of the best scenario.
   std::function<void(std::size_t, const Complexity&)> progress;

@@ -5,7 +5,7 @@
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/experiments/shrink/shrinker.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
 
 namespace kafkasim::sim {
@@ -52,7 +52,7 @@ std::string shrunk_file(const ShrinkPlan& plan, const ShrunkScenario& shrunk) {
   const Scenario& original = *plan.scenario;
   std::string source = shell_path(std::filesystem::path{original.file}.filename().string());
   if (!original.variant.empty()) source += " --variant " + shell_word(original.variant);
-  source += " --seed " + std::to_string(original.seed) + set_options(plan.sets);
+  source += " --seed " + std::to_string(original.seed) + override_options(plan.overrides);
 
   std::vector<Message> comments{{"shrink.file.source", {{"source", source}}}};
   describe_failure(shrunk.failure, comments);

@@ -90,7 +90,7 @@ std::expected<ValueTexts, std::string> value_texts(const Node& values) {
 // Finds a key of a `config` map in `node` whose value is private, such as a misspelled `ssl.key.password`.
 std::optional<std::string> private_setting(const Node& node, bool is_config) {
   for (const Field& field : node.fields) {
-    if (is_config && redacted_set(field.key + "=") == field.key) return field.key;
+    if (is_config && hides_value(field.key)) return field.key;
     if (auto key = private_setting(field.value, field.key.ends_with("config"))) return key;
   }
   for (const Node& item : node.items)

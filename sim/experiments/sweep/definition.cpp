@@ -5,8 +5,8 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/experiments/sweep/unit_number.hpp"
-#include "sim/present/terminal/shell_text.hpp"
 #include "sim/run/kernel/fingerprint.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -89,24 +89,24 @@ std::optional<std::size_t> SweepDefinition::baseline_of(std::size_t cell) const 
   return other != cell && is_valid(other) ? std::optional{other} : std::nullopt;
 }
 
-std::vector<std::string> SweepDefinition::assignments(std::size_t cell) const {
+std::vector<Change> SweepDefinition::assignments(std::size_t cell) const {
   const std::vector<std::size_t> indexes = coordinates(cell);
-  std::vector<std::string> texts;
-  for (std::size_t i = 0; i < axes.size(); ++i) texts.push_back(axes[i].name + "=" + axes[i].values[indexes[i]].text);
-  return texts;
+  std::vector<Change> values;
+  for (std::size_t i = 0; i < axes.size(); ++i)
+    values.emplace_back(KeyPath::parse(axes[i].name), axes[i].values[indexes[i]].text);
+  return values;
 }
 
 std::string SweepDefinition::cell_text(std::size_t cell) const {
-  const std::string text = joined(assignments(cell), ", ");
+  const std::string text = joined(change_texts(assignments(cell)), ", ");
   return text.empty() ? "the scenario" : text;
 }
 
 std::string SweepDefinition::run_options(std::size_t cell, std::uint64_t seed) const {
-  const std::vector<std::string> texts = assignments(cell);
+  const std::vector<Change> values = assignments(cell);
   std::string options;
   for (std::size_t i = 0; i < axes.size(); ++i)
-    options += axes[i].name == kVariantAxis ? " --variant " + shell_word(texts[i].substr(kVariantAxis.size() + 1))
-                                            : set_options({texts[i]});
+    options += axes[i].name == kVariantAxis ? " --variant " + shell_word(values[i].yaml()) : set_options({values[i]});
   return options + " --seed " + std::to_string(seed);
 }
 
@@ -133,7 +133,7 @@ void write_definition(JsonWriter& json, const SweepDefinition& sweep) {
   json.fields({{"format", kSweepFormat}, {"format_version", kSweepFormatVersion}, {"version", sweep.version}});
   json.key("scenario").begin_object();
   json.fields({{"name", sweep.title}, {"file", sweep.file}, {"hash", sweep.hash}});
-  json.key("sets").list(sweep.sets, [&](const std::string& set) { json.string(set); }, true);
+  json.key("sets").list(sweep.changes, [&](const Change& change) { json.string(change.text()); }, true);
   json.end_object();
   json.key("axes").list(sweep.axes, [&](const SweepAxis& axis) { write_axis(json, axis); });
   json.key("seeds").begin_object(true);
@@ -179,7 +179,7 @@ SweepDefinition read_definition(const JsonValue& stored, const std::string& sour
   sweep.title = json["scenario"]["name"].string();
   sweep.file = json["scenario"]["file"].string();
   sweep.hash = json["scenario"]["hash"].string();
-  sweep.sets = json["scenario"]["sets"].strings();
+  sweep.changes = parse_changes(json["scenario"]["sets"].strings());
   for (const JsonValue& axis : json["axes"].elements()) sweep.axes.push_back(axis_from_json(axis));
   const auto first = json["seeds"]["first"].unsigned_integer(), last = json["seeds"]["last"].unsigned_integer();
   require(first && last && *first <= *last && *last - *first < kMaxSweepRuns);
@@ -202,8 +202,8 @@ SweepDefinition read_definition(const JsonValue& stored, const std::string& sour
 
 std::string origin_difference(const SweepDefinition& other, const SweepDefinition& sweep) {
   if (other.version != sweep.version) return "kafkasim " + other.version + " instead of " + sweep.version;
-  if (other.sets != sweep.sets)
-    return "other --set options (" + (other.sets.empty() ? "none" : set_options(other.sets).substr(1)) + ")";
+  if (other.changes != sweep.changes)
+    return "other --set options (" + (other.changes.empty() ? "none" : set_options(other.changes).substr(1)) + ")";
   if (other.hash == sweep.hash) return "";
   return other.title != sweep.title ? "another scenario, " + in_quotes(other.title)
                                     : "another version of the scenario or of a file that it reads";

@@ -16,6 +16,7 @@
 #include "sim/experiments/sweep/axis.hpp"
 #include "sim/present/stored/stored_documents.hpp"
 #include "sim/run/figures/figure.hpp"
+#include "sim/scenario/change/change.hpp"
 
 namespace kafkasim::sim {
 
@@ -54,9 +55,9 @@ struct SweepInput {
 struct SweepDefinition {
   std::string version;  // of the program that made the runs
   std::string title;
-  std::string file;               // the name of the scenario's copy
-  std::string hash;               // of everything except the axes and seeds that determines the runs
-  std::vector<std::string> sets;  // the --set values, adapted to the copy
+  std::string file;             // the name of the scenario's copy
+  std::string hash;             // of everything except the axes and seeds that determines the runs
+  std::vector<Change> changes;  // those of --set, adapted to the copy
   std::vector<SweepAxis> axes;
   std::uint64_t first_seed = 1, last_seed = 1;
   std::vector<SweepMetric> metrics;
@@ -85,7 +86,7 @@ struct SweepDefinition {
   /// The valid cell with which this one is compared. A cell of the baseline has none.
   std::optional<std::size_t> baseline_of(std::size_t cell) const;
   /// Returns PATH=VALUE for each axis.
-  std::vector<std::string> assignments(std::size_t cell) const;
+  std::vector<Change> assignments(std::size_t cell) const;
   /// Returns a text such as "variant=acks-1, duration=5s".
   std::string cell_text(std::size_t cell) const;
   /// Returns the options that make `run` or `why` repeat a run. They follow the file and its --set options.

@@ -13,7 +13,7 @@
 #include "sim/experiments/sweep/sweep_inputs.hpp"
 #include "sim/experiments/sweep/sweep_runs.hpp"
 #include "sim/run/expect/condition.hpp"
-#include "sim/scenario/reader/overrides.hpp"
+#include "sim/scenario/reader/tree_changes.hpp"
 #include "sim/scenario/reader/varied_checks.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 
@@ -27,10 +27,10 @@ Node tree_of(const std::string& file, const std::string& text) {
   return parse_yaml(file, text, ignored);
 }
 
-Loaded load_checked(const std::string& file, const std::string& text, const std::vector<std::string>& sets,
+Loaded load_checked(const std::string& file, const std::string& text, const std::vector<Change>& changes,
                     const std::vector<std::string>& variants) {
   if (run_limits.requested != StopReason::none) throw RunStopped{run_limits.requested, ""};
-  Loaded loaded = load_scenario(file, text, {sets, std::nullopt, variants});
+  Loaded loaded = load_scenario(file, text, {{changes}, std::nullopt, variants});
   for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
   return loaded;
 }
@@ -50,9 +50,9 @@ std::vector<ScenarioPtr> variants_of_first_valid_cell(const SweepRequest& reques
   std::vector<ScenarioPtr> variants;
   if (sweep.axes.empty() || sweep.cells() > kMaxCells) return variants;
   for (std::size_t cell = 0; cell < sweep.cells() && variants.empty(); ++cell) {
-    std::vector<std::string> sets = request.sets;
-    for (const std::string& assignment : sweep.assignments(cell)) sets.push_back(assignment);
-    const Loaded loaded = load_checked(request.file, text, sets, request.variants);
+    std::vector<Change> changes = request.changes;
+    changes.append_range(sweep.assignments(cell));
+    const Loaded loaded = load_checked(request.file, text, changes, request.variants);
     if (has_errors(loaded.diagnostics)) continue;
     for (const Scenario& scenario : loaded.scenarios) variants.push_back(std::make_shared<const Scenario>(scenario));
   }
@@ -86,7 +86,7 @@ class CellLoader {
         sweep_{grid.definition},
         diagnostics_{diagnostics},
         ineffective_(places_.size()) {
-    for (const Diagnostic& finding : load(request.sets, request.variants).diagnostics)
+    for (const Diagnostic& finding : load(request.changes, request.variants).diagnostics)
       reported_.insert(finding.message);
   }
 
@@ -99,19 +99,19 @@ class CellLoader {
     const std::string folder = std::filesystem::path{request_.file}.parent_path().string();
     Node root = tree_of(request_.file, text_);
     Diagnostics ignored;  // load() reports them
-    for (const std::string& set : request_.sets) apply_set(ignored, root, set, folder);
+    for (const Change& change : request_.changes) apply_change(ignored, root, change, folder);
     for (std::size_t combination = 0; combination < combinations; ++combination) {
-      std::vector<std::string> sets = request_.sets;
-      const std::vector<std::string> assignments = sweep_.assignments(combination);
-      sets.insert(sets.end(), assignments.begin() + (has_variants ? 1 : 0), assignments.end());
+      std::vector<Change> changes = request_.changes;
+      const std::vector<Change> assignments = sweep_.assignments(combination);
+      changes.insert(changes.end(), assignments.begin() + (has_variants ? 1 : 0), assignments.end());
       const std::size_t first_axis = has_variants ? 1 : 0;
       if (const auto axis = first_overridden(root, std::span{assignments}.subspan(first_axis), {}, folder))
         return diagnostics_.error(places_[first_axis + *axis], kOverriddenValue);
-      const Loaded loaded = load(sets, request_.variants);
+      const Loaded loaded = load(changes, request_.variants);
       for (std::size_t i = 0; i < variants; ++i) {
         const std::string variant = has_variants ? sweep_.axes.front().values[i].text : "";
         if (has_variants && has_errors(loaded.diagnostics))
-          add_cell(i * combinations + combination, variant, load(sets, {variant}));
+          add_cell(i * combinations + combination, variant, load(changes, {variant}));
         else
           add_cell(i * combinations + combination, variant, loaded);
       }
@@ -125,8 +125,8 @@ class CellLoader {
     std::string reason;
   };
 
-  Loaded load(const std::vector<std::string>& sets, const std::vector<std::string>& variants) const {
-    return load_checked(request_.file, text_, sets, variants);
+  Loaded load(const std::vector<Change>& changes, const std::vector<std::string>& variants) const {
+    return load_checked(request_.file, text_, changes, variants);
   }
 
   // The axis whose value caused a finding.
@@ -204,7 +204,7 @@ std::vector<SweepSource> load_sweep_sources(const std::vector<SweepRequest>& req
   std::vector<SweepSource> sources;
   std::vector<Diagnostic> findings;
   for (const SweepRequest& request : requests) {
-    LoadedFiles loaded = read_files({request.file}, {request.sets, std::nullopt, request.variants});
+    LoadedFiles loaded = load_files({request.file}, {{request.changes}, std::nullopt, request.variants});
     SweepSource source{std::move(loaded.texts.front()), {}, has_errors(loaded.findings)};
     source.variants = source.needs_axes ? variants_of_first_valid_cell(request, source.text) : loaded.scenarios.front();
     for (const Diagnostic& finding : loaded.findings)

@@ -6,8 +6,8 @@
 
 #include "sim/experiments/sweep/statistics.hpp"
 #include "sim/experiments/sweep/unit_number.hpp"
-#include "sim/present/terminal/shell_text.hpp"
 #include "sim/run/metrics/outcome_fingerprint.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -69,7 +69,7 @@ std::string record_line(const RunRecord& record, const SweepDefinition& sweep) {
   }
   if (!record.error.empty()) {
     json.field("error", record.error);
-    json.key("replay").string("kafkasim run " + shell_path(sweep.file) + set_options(sweep.sets) +
+    json.key("replay").string("kafkasim run " + shell_path(sweep.file) + set_options(sweep.changes) +
                               sweep.run_options(record.cell, record.seed));
   }
   json.field("format_version", kSweepFormatVersion);

@@ -63,15 +63,17 @@ void add_properties_files(const SweepDefinition& sweep, const std::string& folde
 }  // namespace
 
 std::vector<SweepInput> collect_inputs(const SweepRequest& request, const std::string& text, SweepDefinition& sweep) {
-  sweep.sets = request.sets;
-  files_to_save(request.file, text, sweep.sets);
-  std::vector<std::string> written = request.sets;
-  std::erase_if(written, [](const std::string& set) { return is_unmodelled_key(set.substr(0, set.find('='))); });
+  Overrides saved{request.changes};
+  files_to_save(request.file, text, saved);
+  sweep.changes = saved.changes;
+  std::vector<Change> written = request.changes;
+  std::erase_if(written, [](const Change& change) { return is_unmodelled_key(change.path().text()); });
   for (const SweepAxis& axis : sweep.axes)
-    for (const SweepValue& value : axis.values) written.push_back(axis.name + "=" + value.text);
-  std::vector<std::string> adapted = written;
+    for (const SweepValue& value : axis.values) written.emplace_back(KeyPath::parse(axis.name), value.text);
+  Overrides with_axes{written};
+  const std::vector<Change>& adapted = with_axes.changes;
   std::vector<SweepInput> inputs;
-  for (const SavedFile& file : files_to_save(request.file, text, adapted))
+  for (const SavedFile& file : files_to_save(request.file, text, with_axes))
     if (file.copy_of.empty() || std::filesystem::exists(file.copy_of))  // no valid cell reads a missing file
       inputs.push_back({"scenario/" + file.name, file.copy_of.empty() ? file.text : read_file(file.copy_of)});
   sweep.file = inputs.front().name;
@@ -80,10 +82,10 @@ std::vector<SweepInput> collect_inputs(const SweepRequest& request, const std::s
   Node root = parse_yaml("", inputs.front().text, ignored);
   std::erase_if(root.fields, [](const Field& field) { return field.key == "sweep" || field.key == "about"; });
   std::string content = yaml_text(root);
-  for (const std::string& set : sweep.sets) content += "\n" + set;
+  for (const Change& change : sweep.changes) content += "\n" + change.text();
   for (std::size_t i = 1; i < inputs.size(); ++i) content += "\n" + content_hash(inputs[i].text);
-  for (std::size_t i = sweep.sets.size(); i < adapted.size(); ++i)
-    if (adapted[i] != written[i]) content += "\n" + adapted[i];  // the value names a properties file
+  for (std::size_t i = sweep.changes.size(); i < adapted.size(); ++i)
+    if (adapted[i] != written[i]) content += "\n" + adapted[i].text();  // the value names a properties file
   sweep.hash = content_hash(content);
   add_properties_files(sweep, std::filesystem::path{request.file}.parent_path().string(), inputs);
   return inputs;

@@ -28,9 +28,10 @@ class RequestReader {
       if (!is_overridden(field.key)) add_axis(field.key, field.value, field.place);
     for (const std::string& option : request_.vary) read_vary_option(option);
     if (request_.boundary) read_boundary_option(*request_.boundary);
-    for (const std::string& set : request_.sets)
-      if (set.starts_with("sweep.") || set.starts_with("sweep=") || set.starts_with("seed="))
-        diagnostics_.error({"--set " + assigned_path(set)}, "has no effect on a sweep; use --vary or --seeds");
+    for (const Change& change : request_.changes)
+      if (const KeyPath& path = change.path();
+          path.is_below("sweep") || path.text() == "sweep" || path.text() == "seed")
+        diagnostics_.error({"--set " + path.text()}, "has no effect on a sweep; use --vary or --seeds");
     read_seeds(keys.find("seeds"));
     if (diagnostics_.has_errors()) return places_;
     if (sweep_.cells() > kMaxCells)
@@ -50,8 +51,14 @@ class RequestReader {
     });
   }
 
+  bool is_changed(const std::string& key) const {
+    return std::ranges::any_of(request_.changes, [&](const Change& change) {
+      return full_path(root_, change.path().text()) == full_path(root_, key);
+    });
+  }
+
   bool is_overridden(const std::string& path) const {
-    return is_assigned(request_.sets, path) || is_assigned(request_.vary, path) ||
+    return is_changed(path) || is_assigned(request_.vary, path) ||
            (request_.boundary && is_assigned({*request_.boundary}, path));
   }
 
@@ -75,7 +82,7 @@ class RequestReader {
     const std::string path = full_path(root_, key);
     const bool repeated = std::ranges::any_of(
         sweep_.axes, [&](const SweepAxis& axis) { return axis.name == path && path != kVariantAxis; });
-    if (repeated || is_assigned(request_.sets, path))
+    if (repeated || is_changed(path))
       diagnostics_.error(place, "another --vary or --set option has the same path; remove one");
     sweep_.axes.push_back(read_axis(path, values, place, diagnostics_));
     places_.push_back(place);

@@ -13,7 +13,7 @@ namespace kafkasim::sim {
 
 struct SweepRequest {
   std::string file;
-  std::vector<std::string> sets{};      // PATH=VALUE, for every cell
+  std::vector<Change> changes{};        // for every cell
   std::vector<std::string> variants{};  // empty: all
   std::vector<std::string> vary{};      // PATH=VALUES
   std::vector<std::string> baseline{};  // PATH=VALUE

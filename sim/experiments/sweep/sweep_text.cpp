@@ -31,7 +31,7 @@ std::string cell_set_text(const SweepDefinition& sweep, const std::vector<std::s
   for (std::size_t axis = 0; axis < first.size(); ++axis) {
     const auto differs = [&](std::size_t cell) { return sweep.coordinates(cell)[axis] != first[axis]; };
     if (sweep.axes[axis].values.size() == 1 || std::ranges::any_of(cells, differs)) continue;
-    shared.push_back(sweep.assignments(cells.front())[axis]);
+    shared.push_back(sweep.assignments(cells.front())[axis].text());
     matching /= sweep.axes[axis].values.size();
   }
   if (matching == cells.size()) return "the " + counted(cells.size(), "cell") + " with " + joined(shared, ", ");

@@ -1,8 +1,11 @@
+#include "sim/present/advice/answer_json.hpp"
+
 #include <algorithm>
 
+#include "sim/advice/symptoms/subject.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
-#include "sim/present/advice/answer_text.hpp"
+#include "sim/present/advice/remedy_text.hpp"
 #include "sim/present/files/message_json.hpp"
 #include "sim/present/files/problem_json.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -10,6 +13,7 @@
 namespace kafkasim::sim {
 namespace {
 
+// By OutcomeGroup.
 constexpr const char* kOutcomes[] = {"saves",     "sometimes",  "no_help", "other_harm", "no_test",
                                      "postponed", "unfinished", "refused", "in_force"};
 
@@ -31,48 +35,51 @@ void write_cost(JsonWriter& json, const char* key, const ProducerCost& cost) {
 std::vector<Message> changed_producer_figures(const Remedy& remedy) {
   constexpr Duration kNoticeable = 20ms;
   std::vector<Message> figures;
-  if (remedy.outcome > Remedy::Outcome::sometimes) return figures;
+  if (!remedy.removes_symptom()) return figures;
   const auto add = [&](std::string_view id, Duration before, Duration after) {
     if (std::max(before, after) > std::max(kNoticeable, std::min(before, after) * 5 / 4))
       figures.push_back({id, {{"before", before}, {"after", after}}});
   };
-  if (remedy.after.acked > 0)
-    add(remedy.before.acked > 0 ? "fix.latency" : "fix.first-latency", remedy.before.latency, remedy.after.latency);
-  add("fix.outage", remedy.before.longest_outage, remedy.after.longest_outage);
+  if (remedy.effect.after.acked > 0)
+    add(remedy.effect.before.acked > 0 ? "fix.latency" : "fix.first-latency", remedy.effect.before.latency,
+        remedy.effect.after.latency);
+  add("fix.outage", remedy.effect.before.longest_outage, remedy.effect.after.longest_outage);
   return figures;
 }
 
 void write_remedy(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
   json.begin_object();
-  json.field("set", remedy.change.set);
-  if (!remedy.change.prerequisite.empty()) json.field("with", remedy.change.prerequisite);
-  json.field("outcome", kOutcomes[static_cast<std::size_t>(remedy.outcome)]);
-  if (remedy.is_unconfirmed || (remedy.outcome == Remedy::Outcome::sometimes && remedy.needed_duration > Duration{}))
+  json.field("set", remedy.proposal.change.text());
+  if (remedy.proposal.prerequisite) json.field("with", remedy.proposal.prerequisite->text());
+  json.field("outcome", kOutcomes[static_cast<std::size_t>(remedy.group())]);
+  if (remedy.confirmation.lacks_whole_run ||
+      (remedy.is<outcomes::PreventsSometimes>() && remedy.confirmation.needed_run > Duration{}))
     json.field("unconfirmed", true);
-  if (remedy.outcome < Remedy::Outcome::rejected) write_amount(json, "left", kind, remedy.remaining);
-  if (remedy.extended_duration > Duration{}) json.key("duration_s").raw(seconds_text(remedy.extended_duration));
+  if (remedy.group() < OutcomeGroup::rejected) write_amount(json, "left", kind, remedy.effect.remaining);
+  if (remedy.confirmation.longer_run > Duration{})
+    json.key("duration_s").raw(seconds_text(remedy.confirmation.longer_run));
   write_message(json, "message", outcome_message(remedy, kind, changed_producer_figures(remedy)));
-  json.key("costs").list(remedy.costs, [&](const Message& cost) {
+  json.key("costs").list(remedy.effect.costs, [&](const Message& cost) {
     json.begin_object(true);
     json.field("text", cost.text());
     write_message(json, "message", cost);
     json.end_object();
   });
-  json.key("risks").list(remedy.change.risks,
+  json.key("risks").list(remedy.proposal.risks,
                          [&](std::string_view risk) { json.record({{"id", risk}, {"text", say(risk)}}); });
-  if (!remedy.expectation_value.empty()) json.field("found", remedy.expectation_value);
-  if (remedy.outcome == Remedy::Outcome::other_symptom) {
-    json.field("instead", name(remedy.other_kind));
-    write_amount(json, "more", remedy.other_kind, remedy.other_amount);
+  if (!remedy.effect.expectation_value.empty()) json.field("found", remedy.effect.expectation_value);
+  if (const auto* other = std::get_if<outcomes::CausesOtherSymptom>(&remedy.outcome)) {
+    json.field("instead", name(other->kind));
+    write_amount(json, "more", other->kind, other->amount);
   }
-  if (remedy.outcome <= Remedy::Outcome::sometimes) {
-    json.fields({{"further_seeds", static_cast<std::int64_t>(remedy.seeds_tested)},
-                 {"saved", static_cast<std::int64_t>(remedy.seeds_prevented)},
-                 {"other_targets", remedy.targets_tested}});
-    if (remedy.change.restores_default) json.field("kafkas_default", true);
-    if (!remedy.change.tradeoff.empty()) json.field("gives_up", say(remedy.change.tradeoff));
-    write_cost(json, "before", remedy.before);
-    write_cost(json, "after", remedy.after);
+  if (remedy.removes_symptom()) {
+    json.fields({{"further_seeds", static_cast<std::int64_t>(remedy.confirmation.seeds.tested)},
+                 {"saved", static_cast<std::int64_t>(remedy.confirmation.seeds.prevented)},
+                 {"other_targets", remedy.confirmation.targets}});
+    if (remedy.proposal.restores_default) json.field("kafkas_default", true);
+    if (remedy.proposal.weakens_guarantee()) json.field("gives_up", say(remedy.proposal.weakened_guarantee));
+    write_cost(json, "before", remedy.effect.before);
+    write_cost(json, "after", remedy.effect.after);
   }
   json.end_object();
 }
@@ -108,7 +115,7 @@ std::string answer_json(const Answer& answer) {
   json.fields({{"harm", subject_name(answer.symptom)}, {"of", answer.symptom.client}});
   write_amount(json, "amount", answer.symptom.kind, answer.amount);
   write_figure(json, answer.figure);
-  json.field("metric", answer.symptom.metric);
+  json.field("metric", answer.symptom.metric.expression());
   write_amount(json, "baseline", answer.symptom.kind, answer.symptom.baseline);
   json.field("cause", id_of(answer.finding.explanation.cause));
   write_message(json, "headline", answer.headline);

@@ -1,4 +1,4 @@
-// Words the answer of `kafkasim why`, and lays it out for the terminal.
+// Lays out the answer of `kafkasim why` for the terminal.
 #pragma once
 
 #include <string>
@@ -8,40 +8,31 @@
 
 namespace kafkasim::sim {
 
-/// Describes the outcome and the weakened guarantee of a remedy. Empty if the scenario is invalid with the change.
-/// `figures` are further remarks.
-Message outcome_message(const Remedy& remedy, SymptomKind kind, const std::vector<Message>& figures = {});
-/// The measured costs and the general risks of a remedy that has an effect, as sentences.
-std::vector<std::string> remedy_warnings(const Remedy& remedy);
-/// The best remedy comes first, and those that weaken a guarantee come last.
-std::vector<const Remedy*> in_order_of_use(const std::vector<Remedy>& remedies);
-
 /// Gives the parts of the text in their order, each as soon as the answer has what it needs.
 class AnswerText {
  public:
-  /// `all` adds the small parts of a sum, the events, the whole history of a record, and the changes without effect.
-  AnswerText(const Answer& answer, std::size_t columns, bool is_whole)
-      : answer_{answer}, columns_{columns}, all_{is_whole} {}
+  /// `is_whole` adds the small parts of a sum, the events, the whole history of a record, and the changes without
+  /// effect.
+  AnswerText(std::size_t columns, bool is_whole) : columns_{columns}, all_{is_whole} {}
 
   /// The harm and its causes. It needs no rerun.
-  std::string harm() const;
+  std::string harm(const Answer& answer) const;
   /// What the reruns without each fault show, and then the events and the record.
-  std::string evidence() const;
+  std::string evidence(const Answer& answer) const;
   /// The results of some more changes.
-  std::string changes(const std::vector<Remedy>& remedies);
+  std::string changes(const Answer& answer, const std::vector<Remedy>& remedies);
   /// The changes without effect, and the notes.
-  std::string end();
+  std::string end(const Answer& answer);
 
  private:
   std::string paragraph(const std::string& text, std::size_t indent) const;
   std::string timed_line(Instant at, const std::string& text) const;
-  std::string events() const;
-  std::string record() const;
+  std::string events(const Answer& answer) const;
+  std::string record(const Answer& answer) const;
   std::string heading();
-  std::string change(const Remedy& remedy);
-  std::string notes() const;
+  std::string change(const Answer& answer, const Remedy& remedy);
+  std::string notes(const Answer& answer) const;
 
-  const Answer& answer_;
   std::size_t columns_;
   bool all_;
   bool has_heading_ = false;

@@ -48,7 +48,7 @@ std::string costs_in_row(const ReviewFault& fault, const std::vector<ReviewedRun
   return joined(steps, "; ");
 }
 
-std::string fix_heading(const Review& after, const ReviewFix& fix) {
+std::string fix_heading(const Review& after, const FixReport& fix) {
   if (fix.changes.empty())
     return fix.verdict == RowVerdict::failed   ? "No tested change meets a failed goal."
            : fix.verdict != RowVerdict::passed ? "No goal fails, but the review has not tested everything."
@@ -64,23 +64,10 @@ std::string fix_heading(const Review& after, const ReviewFix& fix) {
                      counted_faults(static_cast<std::size_t>(faults)), seeds);
 }
 
-}  // namespace
-
-std::vector<std::pair<const char*, std::vector<std::string>>> ReviewFix::sections() const {
-  const auto texts = [](const std::vector<Note>& notes) {
-    std::vector<std::string> lines;
-    lines.reserve(notes.size());
-    for (const Note& note : notes) lines.push_back(note.text);
-    return lines;
-  };
-  return {{"Costs", texts(costs)},
-          {"Goals that still fail", texts(unmet)},
-          {"Not tested with the changes", not_tested},
-          {"Limits of the search", remarks}};
-}
-
-std::string effect_of_change(const Design& design, std::size_t fault, std::size_t goal, const ReviewedRun& without,
-                             const ReviewedRun& with) {
+// Such as "A member crashes for 30 s: recovery 71 s -> 21 s".
+std::string effect_of_change(const Design& design, const PreventedFailure& failure) {
+  const auto& [id, goal, without, with] = failure;
+  const std::size_t fault = id.fault;
   const std::string start = design.faults[fault].label + ": ";
   const ReviewGoal& failed = design.goals[goal];
   if (without.outcome.failures.empty())
@@ -94,12 +81,57 @@ std::string effect_of_change(const Design& design, std::size_t fault, std::size_
   return start + figure_step(time, highest_amount({without}, time), highest_amount({with}, time));
 }
 
-void judge_fix(const Review& before, Review& after, ReviewFix& fix) {
+std::string effect_with_risks(const Design& design, const FoundChange& found, SeedRange seeds) {
+  std::string text = std::holds_alternative<NeededByAnotherChange>(found.need) ? "Another change needs it" : "";
+  if (const auto* failure = std::get_if<PreventedFailure>(&found.need)) {
+    text = effect_of_change(design, *failure);
+    if (failure->run.seed > seeds.second) text += fmt::format(" (seed {})", failure->run.seed);
+  }
+  std::string warnings;
+  if (found.proposal.weakens_guarantee())
+    warnings += " " + say("why.weaker", {{"guarantee", Message{found.proposal.weakened_guarantee}}});
+  for (const std::string_view risk : found.proposal.risks)
+    warnings += " " + Message{"fix.risk", {{"risk", Message{risk}}}}.sentence();
+  return warnings.empty() ? text : text + "." + warnings;
+}
+
+std::string limit_text(const Design& design, const SearchLimit& limit) {
+  if (const auto* left_out = std::get_if<ChangeLeftOut>(&limit))
+    return left_out->change.text() + " is left out, because the row \"" + design.faults[left_out->fault].label +
+           "\" then " +
+           (left_out->fails_goal ? "fails the goal \"" + design.goals[left_out->goal].label + "\"." : "is not tested.");
+  if (const auto* fewer = std::get_if<FewerFurtherSeeds>(&limit))
+    return fmt::format(
+        "The design has many batches, so the slow recoveries had {} instead of {} further seeds. Use "
+        "--seeds to test more.",
+        fewer->seeds, fewer->usual);
+  return "The search has reached its limit of runs, so it has not tried all changes.";
+}
+
+}  // namespace
+
+std::vector<std::pair<const char*, std::vector<std::string>>> FixReport::sections() const {
+  const auto texts = [](const std::vector<Note>& notes) {
+    std::vector<std::string> lines;
+    lines.reserve(notes.size());
+    for (const Note& note : notes) lines.push_back(note.text);
+    return lines;
+  };
+  return {{"Costs", texts(costs)},
+          {"Goals that still fail", texts(unmet)},
+          {"Not tested with the changes", not_tested},
+          {"Limits of the search", remarks}};
+}
+
+FixReport describe_fix(const Review& before, const ReviewFix& found) {
+  const Review& after = found.changed;
   const DesignReview& original = before.designs.front();
-  DesignReview& changed = after.designs.front();
+  const DesignReview& changed = after.designs.front();
   const Design& design = changed.design;
-  changed.fill_rows(fix.seeds);
-  fix.verdict = after.verdict();
+  FixReport fix{.seeds = found.seeds, .verdict = after.verdict()};
+  for (const FoundChange& change : found.changes)
+    fix.changes.push_back({change.change.text(), effect_with_risks(original.design, change, found.seeds)});
+  for (const SearchLimit& limit : found.limits) fix.remarks.push_back(limit_text(original.design, limit));
   fix.heading = fix_heading(after, fix);
   for (std::size_t goal = 0; goal < design.goals.size(); ++goal) {
     const GoalRow row = changed.goal_row(goal);
@@ -109,7 +141,7 @@ void judge_fix(const Review& before, Review& after, ReviewFix& fix) {
                              fmt::format("{} (fault {}, seed {}): {}", row.label, design.faults[fault].name, cell.seed,
                                          cell.measured)});
   }
-  if (fix.changes.empty()) return;
+  if (fix.changes.empty()) return fix;
   fix.not_tested = omission_notes(after, RowVerdict::not_tested);
   for (std::size_t fault = 0; fault < design.faults.size(); ++fault) {
     const std::vector<ReviewedRun>& earlier = original.rows[fault].runs;
@@ -118,6 +150,7 @@ void judge_fix(const Review& before, Review& after, ReviewFix& fix) {
     if (const std::string text = costs_in_row(design.faults[fault], earlier, same_seeds); !text.empty())
       fix.costs.push_back({design.faults[fault].name, "", design.faults[fault].label + ": " + text});
   }
+  return fix;
 }
 
 }  // namespace kafkasim::sim

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/advice/fixes/config_change.hpp"
+#include "sim/advice/fixes/proposals.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/advice/why/answer.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/page_data/page_data.hpp"
@@ -57,21 +59,21 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   json.field("to", page::time_json(finding.to));
   places("way", evidence_lines(result, finding));
   places("lines", lines_like(result, finding));
-  const std::vector<ConfigChange> changes = candidate_changes(finding, symptom, scenario);
+  const std::vector<Proposal> proposals = proposals_for(scenario, finding, symptom);
   json.key("tries").begin_array();
-  for (std::size_t listed = 0; const ConfigChange& change : changes)
-    if (change.prerequisite.empty() && listed++ < kMostTries) json.string(change.set);
+  for (std::size_t listed = 0; const Proposal& proposal : proposals)
+    if (!proposal.prerequisite && listed++ < kMostTries) json.string(proposal.change.text());
   json.end_array();
   json.key("candidates").begin_array();
-  std::set<std::string> offered;
-  for (const ConfigChange& change : changes) {
-    if (change.already_set || !change.tradeoff.empty()) continue;
-    if (offered.size() == kMostTries || !offered.insert(change.set).second) continue;
+  std::set<Change> offered;
+  for (const Proposal& proposal : proposals) {
+    if (proposal.is_already_set || proposal.weakens_guarantee()) continue;
+    if (offered.size() == kMostTries || !offered.insert(proposal.change).second) continue;
     std::string risks;
-    for (const std::string_view risk : change.risks)
+    for (const std::string_view risk : proposal.risks)
       risks += Message{"fix.risk", {{"risk", Message{risk}}}}.sentence() + " ";
-    const std::string with = change.prerequisite.empty() ? change.conflicts.removal() : change.prerequisite;
-    json.record({{"set", change.set}, {"with", with}, {"risks", risks}});
+    const std::optional<Change> with = proposal.prerequisite ? proposal.prerequisite : proposal.conflicts.removal();
+    json.record({{"set", proposal.change.text()}, {"with", with ? with->text() : ""}, {"risks", risks}});
   }
   json.end_array();
   json.end_object();

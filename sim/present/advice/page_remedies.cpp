@@ -1,15 +1,17 @@
 #include "sim/present/advice/page_remedies.hpp"
 
+#include "sim/advice/symptoms/subject.hpp"
+#include "sim/advice/why/answer.hpp"
 #include "sim/advice/why/remedy_search.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/json_writer.hpp"
-#include "sim/present/advice/answer_text.hpp"
 #include "sim/present/advice/page_causes.hpp"
+#include "sim/present/advice/remedy_text.hpp"
 
 namespace kafkasim::sim {
 
 std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const WhatIfPlan& plan) {
-  const Result result = *run_recorded(scenario, {});
+  const Result result = *run_scenario(scenario, {});
   JsonWriter json{JsonWriter::Style::one_line};
   json.begin_array();
   for (const Symptom& reported : reported_symptoms(result)) {
@@ -28,16 +30,15 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     json.field("harm",
                kind == SymptomKind::passed ? "skipped" : subject_name(symptom));  // the same name as in page_causes()
     json.field("of", symptom.client);
-    json.field("metric", symptom.metric);
+    json.field("metric", symptom.metric.expression());
     json.key("changes").begin_array();
     for (const Remedy* listed : in_order_of_use(remedies)) {
       const Remedy& remedy = *listed;
-      if (remedy.outcome == Remedy::Outcome::rejected) continue;
+      if (remedy.is<outcomes::Rejected>()) continue;
       json.begin_object();
-      json.field("set", remedy.change.set);
-      if (!remedy.change.prerequisite.empty()) json.field("with", remedy.change.prerequisite);
-      json.fields(
-          {{"helps", remedy.outcome == Remedy::Outcome::prevents}, {"says", outcome_message(remedy, kind).text()}});
+      json.field("set", remedy.proposal.change.text());
+      if (remedy.proposal.prerequisite) json.field("with", remedy.proposal.prerequisite->text());
+      json.fields({{"helps", remedy.is<outcomes::Prevents>()}, {"says", outcome_message(remedy, kind).text()}});
       json.key("warnings").list(remedy_warnings(remedy), [&](const std::string& warning) { json.string(warning); });
       json.end_object();
     }

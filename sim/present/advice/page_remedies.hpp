@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "sim/advice/reruns/remedy.hpp"
+#include "sim/advice/reruns/rerun_plan.hpp"
 
 namespace kafkasim::sim {
 

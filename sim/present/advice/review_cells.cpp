@@ -197,7 +197,7 @@ std::vector<DesignCell> column_verdicts(const DesignReview& review) {
     const RowVerdict verdict = review.rows[i].verdict();
     const std::vector<ReviewedHarm> harms = harms_of_row(review.rows[i]);
     losses += verdict >= RowVerdict::passed && worst_harm(harms, HarmKind::missing) != nullptr ? 1 : 0;
-    tested += i > 0 && (verdict == RowVerdict::passed || verdict == RowVerdict::failed) ? 1 : 0;
+    tested += i != kRowWithoutFault && (verdict == RowVerdict::passed || verdict == RowVerdict::failed) ? 1 : 0;
     untested += verdict == RowVerdict::not_tested ? 1 : 0;
   }
   std::vector<DesignCell> lines{

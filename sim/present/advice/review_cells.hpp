@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/advice/review/review.hpp"
+#include "sim/advice/review/review_table.hpp"
 
 namespace kafkasim::sim {
 

@@ -93,17 +93,17 @@ void write_review_goals(JsonWriter& json, const DesignReview& review) {
   json.end_array();
 }
 
-void write_review_fix(JsonWriter& json, const ReviewFix& fix) {
+void write_review_fix(JsonWriter& json, const FixReport& fix) {
   json.begin_object();
   json.fields({{"verdict", name(fix.verdict)},
                {"first_seed", JsonText{std::to_string(fix.seeds.first)}},
                {"last_seed", JsonText{std::to_string(fix.seeds.second)}},
                {"command", JsonScalar::or_null(fix.command)}});
-  json.key("changes").list(fix.changes, [&](const ReviewFix::Change& change) {
+  json.key("changes").list(fix.changes, [&](const FixReport::ChangeLine& change) {
     json.record({{"set", change.set}, {"effect", change.effect}});
   });
   for (const auto& [key, notes] : {std::pair{"costs", &fix.costs}, std::pair{"unmet", &fix.unmet}})
-    json.key(key).list(*notes, [&](const ReviewFix::Note& note) {
+    json.key(key).list(*notes, [&](const FixReport::Note& note) {
       json.record({{"fault", note.fault}, {"goal", JsonScalar::or_null(note.goal)}, {"text", note.text}});
     });
   json.fields({{"not_tested", fix.not_tested}, {"remarks", fix.remarks}});
@@ -130,7 +130,7 @@ std::string csv_lines_of_run(const std::string& start, const Design& design, con
 
 }  // namespace
 
-void write_review(JsonWriter& json, const Review& review, const std::optional<ReviewFix>& fix) {
+void write_review(JsonWriter& json, const Review& review, const std::optional<FixReport>& fix) {
   json.begin_object();
   json.fields({{"format", kReviewFormat},
                {"scenario", review.designs.front().design.scenario->name},

@@ -10,7 +10,7 @@
 namespace kafkasim::sim {
 
 /// Writes one object. A row that has not run has the verdict "pending".
-void write_review(JsonWriter& json, const Review& review, const std::optional<ReviewFix>& fix = {});
+void write_review(JsonWriter& json, const Review& review, const std::optional<FixReport>& fix = {});
 
 std::string review_csv(const Review& review);
 /// Whether the text has the columns and the kinds of row that review_csv() writes.

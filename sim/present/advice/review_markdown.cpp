@@ -13,7 +13,6 @@
 #include "sim/present/advice/design_text.hpp"
 #include "sim/present/advice/review_cells.hpp"
 #include "sim/present/terminal/table_export.hpp"
-#include "sim/scenario/reader/varied_values.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -66,8 +65,7 @@ std::string markdown_designs(const Review& review) {
       if (!is_common) own.push_back("In " + design_name(review, review.designs[i]) + ", " + line);
     }
   common.append_range(own);
-  std::vector<std::string> changes = review.source.sets;
-  std::erase_if(changes, is_varied);
+  const std::vector<std::string> changes = change_texts(review.source.overrides.changes);
   return "## The design\n\n" + markdown_list(common) + "All other settings have Kafka's defaults." +
          (changes.empty() ? "\n\n" : " These are changes to the design's file:\n\n" + markdown_list(changes));
 }
@@ -154,10 +152,10 @@ std::string markdown_omissions(const Review& review) {
   return "## What was not tested\n\n" + markdown_list(notes);
 }
 
-std::string markdown_fix(const ReviewFix& fix) {
+std::string markdown_fix(const FixReport& fix) {
   std::string text = "## Changes\n\n" + escaped_for_markdown(fix.heading) + "\n\n";
   std::vector<std::vector<std::string>> rows{{"Change", "Effect"}};
-  for (const ReviewFix::Change& change : fix.changes)
+  for (const FixReport::ChangeLine& change : fix.changes)
     rows.push_back({escaped_for_markdown(change.set), escaped_for_markdown(change.effect)});
   if (!fix.changes.empty())
     text +=
@@ -172,7 +170,7 @@ std::string markdown_fix(const ReviewFix& fix) {
 
 }  // namespace
 
-std::string review_markdown(const Review& review, const std::optional<ReviewFix>& fix, const std::string& command,
+std::string review_markdown(const Review& review, const std::optional<FixReport>& fix, const std::string& command,
                             const std::string& picture) {
   std::string text = "# " + escaped_for_markdown(review_title(review)) + "\n\n";
   text += escaped_for_markdown("A simulation by " + program_name() + " (" + review_method(review) + ").") +

@@ -8,7 +8,7 @@
 namespace kafkasim::sim {
 
 /// `command` repeats the review. The page shows `picture` if that relative path is not empty.
-std::string review_markdown(const Review& review, const std::optional<ReviewFix>& fix, const std::string& command,
+std::string review_markdown(const Review& review, const std::optional<FixReport>& fix, const std::string& command,
                             const std::string& picture);
 
 }  // namespace kafkasim::sim

@@ -1,7 +1,7 @@
 // The table of a review as a picture, with one column for each design.
 #pragma once
 
-#include "sim/advice/review/review.hpp"
+#include "sim/advice/review/review_table.hpp"
 #include "sim/present/plot/layout.hpp"
 
 namespace kafkasim::sim {

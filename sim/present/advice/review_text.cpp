@@ -11,9 +11,9 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/present/advice/review_cells.hpp"
-#include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -176,7 +176,7 @@ std::vector<ShownWarning> goal_warnings(const Review& review) {
     for (const auto& [id, run] : reviewed.runs)
       for (const auto& [index, warning] : run.goal_warnings) {
         const ReviewGoal& goal = reviewed.design.goals[index];
-        const Place& place = goal.items.front().condition.place;
+        const Place& place = goal.items.front().condition.item.place;
         if (known.insert(goal.name + " " + std::string{warning.problem.id()}).second)
           warnings.push_back({{review.source.file, place.line, place.column},
                               "in the row '" + reviewed.design.faults[id.fault].label + "': " + warning.text()});
@@ -185,14 +185,14 @@ std::vector<ShownWarning> goal_warnings(const Review& review) {
 }
 
 // An effect stands beside its change, unless a change takes half of the line.
-std::string fix_text(const ReviewFix& fix, std::size_t columns) {
+std::string fix_text(const FixReport& fix, std::size_t columns) {
   std::size_t widest = 0;
-  for (const ReviewFix::Change& change : fix.changes) widest = std::max(widest, width(printable_line(change.set)));
+  for (const FixReport::ChangeLine& change : fix.changes) widest = std::max(widest, width(printable_line(change.set)));
   const bool is_beside = widest < columns / 2;
   const std::string indent(is_beside ? widest + 4 : 4, ' ');
   std::string text = "\n";
   for (const std::string& line : wrap(fix.heading, columns)) text += line + "\n";
-  for (const ReviewFix::Change& change : fix.changes) {
+  for (const FixReport::ChangeLine& change : fix.changes) {
     const std::string set = "  " + printable_line(change.set);
     std::string start = is_beside ? pad_right(set, indent.size()) : set + "\n" + indent;
     for (const std::string& line : wrap(printable_line(change.effect), columns - indent.size()))
@@ -218,7 +218,7 @@ std::string review_text(const Review& review, const TextOptions& options) {
   return text;
 }
 
-std::string review_ending(const std::optional<ReviewFix>& fix, const TextOptions& options) {
+std::string review_ending(const std::optional<FixReport>& fix, const TextOptions& options) {
   const std::string text = fix ? fix_text(*fix, options.columns) : "";
   return options.next.empty() ? text : text + "\n" + commands_text({"summary.next"}, options.next, options);
 }

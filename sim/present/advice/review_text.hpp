@@ -12,7 +12,7 @@ namespace kafkasim::sim {
 std::string review_text(const Review& review, const TextOptions& options);
 
 /// What follows that text: the fix if there is one, and the commands of `options`.
-std::string review_ending(const std::optional<ReviewFix>& fix, const TextOptions& options);
+std::string review_ending(const std::optional<FixReport>& fix, const TextOptions& options);
 
 /// The arguments that select the worst failed run, such as " --fault last-copy --seed 2". It is empty if none fails.
 std::string worst_run_options(const Review& review);

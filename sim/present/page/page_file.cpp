@@ -44,7 +44,8 @@ std::string page_document(const PageContents& contents) {
   write_files(json.key("sources"), contents.sources);
   if (contents.engine) {
     json.key("live").begin_object();
-    json.key("sets").list(contents.engine->sets, [&](const std::string& set) { json.string(set); });
+    json.key("sets").list(stored_overrides(contents.engine->overrides),
+                          [&](const std::string& text) { json.string(text); });
     write_files(json.key("data"), contents.engine->data);
     json.end_object();
   }

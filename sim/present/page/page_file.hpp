@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/present/stored/stored_run.hpp"
+#include "sim/scenario/change/overrides.hpp"
 
 namespace kafkasim::sim {
 
@@ -17,10 +18,10 @@ class JsonWriter;
 inline constexpr std::size_t kMaxPageRuns = 6;
 
 struct PageRun {
-  std::string label;      // distinguishes the run from the others
-  std::string data;       // from page_data()
-  StoredRun stored{};     // the charts are made from its series
-  std::string what_if{};  // the outcomes of --what-if as JSON; empty if no change was tested
+  std::string label;         // distinguishes the run from the others
+  std::string data;          // from page_data()
+  StoredRun stored{};        // the charts are made from its series
+  std::string what_if{};     // the outcomes of --what-if as JSON; empty if no change was tested
   std::string comparison{};  // with the run before a change in a live report, as JSON; it can be empty
 };
 
@@ -32,9 +33,9 @@ struct PageSource {
 
 /// The simulator with which a live report reruns its scenarios, and its inputs.
 struct PageEngine {
-  std::string module;             // JSON: the file that the CMake preset `web` builds, or the server's address
-  std::vector<std::string> sets;  // the --set options of the runs, as PATH=VALUE
-  std::vector<PageSource> data;   // files that the scenarios read
+  std::string module;            // JSON: the file that the CMake preset `web` builds, or the server's address
+  Overrides overrides;           // of the runs
+  std::vector<PageSource> data;  // files that the scenarios read
 };
 
 struct PageContents {

@@ -67,6 +67,12 @@ std::string fault_key(const Entry& entry) {
   return key;
 }
 
+void add_parsed_conditions(ExpectationResult& check) {
+  check.measured_condition = check.condition = shared_line(check.text);
+  if (const std::size_t label = check.text.find(": "); !check.condition && label != std::string::npos)
+    check.measured_condition = shared_line(check.text.substr(label + 2));
+}
+
 class Filler {
  public:
   Filler(const Simulation& simulation, const Verdict& verdict, Result& result)
@@ -87,6 +93,7 @@ class Filler {
                                       place.line > 0 ? place.file + ":" + std::to_string(place.line) : "", place.line,
                                       outcomes[i].measured, outcomes[i].dimension, outcomes[i].kind,
                                       outcomes[i].gets.has_value()});
+      add_parsed_conditions(result_.expectations.back());
     }
   }
 

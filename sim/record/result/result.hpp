@@ -26,6 +26,7 @@
 #include "sim/run/history/latency_split.hpp"
 #include "sim/run/history/pauses/pause_parts.hpp"
 #include "sim/run/simulation/client_recovery.hpp"
+#include "sim/scenario/expression/expression.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -65,6 +66,9 @@ struct ExpectationResult {
   bool of_call = false;  // a failed `gets` check; not in the document
   /// Set if the line is true as written, and fails because it misses its harm. The value is then that of the harm.
   std::optional<RunWarning> miss{};
+  std::shared_ptr<const Line> condition{};  // `text`; null if that is a summary, or has a label such as "wait: "
+  /// The line whose left side has the value: `text` without its label, or the suggestion of `miss`. It can be null.
+  std::shared_ptr<const Line> measured_condition{};
 };
 
 /// A line of `show`.

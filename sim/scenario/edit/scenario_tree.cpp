@@ -8,8 +8,8 @@
 #include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/differences.hpp"
-#include "sim/scenario/reader/overrides.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
+#include "sim/scenario/reader/tree_changes.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -53,7 +53,7 @@ std::string inline_yaml(const Node& node) { return yaml_text(node, YamlStyle::on
 
 }  // namespace
 
-Node tree_of_run(const Scenario& scenario, const std::string& text, const std::vector<std::string>& sets,
+Node tree_of_run(const Scenario& scenario, const std::string& text, const Overrides& overrides,
                  const std::vector<ExpectLine>& expectations) {
   Diagnostics ignored;  // the diagnostics were reported when the file was first loaded
   const std::filesystem::path path{scenario.file};
@@ -65,11 +65,11 @@ Node tree_of_run(const Scenario& scenario, const std::string& text, const std::v
     const Node variant = *source.find("variants")->find(name);
     for (const Field& setting : variant.fields) set_path(ignored, source, setting.key, setting.value, setting.place);
   }
-  for (const std::string& set : sets_of_variant(common, sets, scenario.variant)) {
-    const std::string key = full_path(source, set.substr(0, set.find('=')));
+  for (const Change& change : changes_of_variant(common, overrides, scenario.variant)) {
+    const std::string key = full_path(source, change.path().text());
     // The reader also skips a setting that the variant's group protocol does not have.
     if (!is_excluded_by_protocol(source, key) || is_excluded_by_protocol(common, key))
-      apply_set(ignored, source, set, folder);
+      apply_change(ignored, source, change, folder);
   }
   for (const char* key :
        {"name", "seed", "about", "variants", "expect", "show", "ask", "sweep", "exercise", "challenge"})

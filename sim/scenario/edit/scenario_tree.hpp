@@ -7,15 +7,16 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/scenario/change/overrides.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
 
-/// The tree of one run. `scenario` is the variant that was read from `text` with the --set arguments `sets`. The tree
+/// The tree of one run. `scenario` is the variant that was read from `text` with `overrides`. The tree
 /// includes the variant's settings, the seed and the content of properties files. Its `expect` has only `expectations`.
 /// It has no variants, no questions and no values of unmodelled settings.
-Node tree_of_run(const Scenario& scenario, const std::string& text, const std::vector<std::string>& sets,
+Node tree_of_run(const Scenario& scenario, const std::string& text, const Overrides& overrides,
                  const std::vector<ExpectLine>& expectations);
 
 /// The tree as a file, with one line for each topic, client and timeline entry.

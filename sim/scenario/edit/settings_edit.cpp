@@ -9,8 +9,8 @@
 #include "sim/scenario/edit/scenario_tree.hpp"
 #include "sim/scenario/edit/timeline_edit.hpp"
 #include "sim/scenario/edit/yaml_edit.hpp"
-#include "sim/scenario/reader/overrides.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
+#include "sim/scenario/reader/tree_changes.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -38,20 +38,20 @@ void set_in_variant(Node& settings, const std::string& path, const Node& target)
     set_field(settings, path, value);
 }
 
-Node with_setting(const Node& root, const std::string& variant, const std::string& setting, EditScope scope) {
+Node with_setting(const Node& root, const std::string& variant, const Change& change, EditScope scope) {
   Diagnostics diagnostics;
   Node target = flattened_variant(root, variant, diagnostics);
-  apply_set(diagnostics, target, setting, "");
+  apply_change(diagnostics, target, change, "");
   if (diagnostics.has_errors()) throw OutputError{diagnostics.sorted().front().message};
   if (root.find("variants") == nullptr || scope == EditScope::without_variants) return target;
 
-  const std::string path = full_path(target, setting.substr(0, setting.find('=')));
+  const std::string path = full_path(target, change.path().text());
   // A variant cannot remove a common key, so a removal can need both places.
   for (const auto& [in_common, in_variant] : {std::pair{true, false}, {false, true}, {true, true}}) {
     if (!in_variant && scope == EditScope::own_variant) continue;
     Diagnostics errors;
     Node changed = root;
-    if (in_common) apply_set(errors, changed, setting, "");
+    if (in_common) apply_change(errors, changed, change, "");
     if (in_variant) set_in_variant(*changed.find("variants")->find(variant), path, target);
     if (has_same_values(flattened_variant(changed, variant, errors), target) && !errors.has_errors()) return changed;
   }
@@ -60,17 +60,17 @@ Node with_setting(const Node& root, const std::string& variant, const std::strin
 
 }  // namespace
 
-std::string with_settings(const Scenario& scenario, const std::string& text, const std::vector<std::string>& sets,
-                          const std::vector<std::string>& edits, EditScope scope) {
+std::string with_settings(const Scenario& scenario, const std::string& text, const Overrides& overrides,
+                          const std::vector<Change>& edits, EditScope scope) {
   Diagnostics ignored;  // the text is valid
   const Node original = parse_yaml(scenario.file, text, ignored);
-  std::vector<std::string> changes = sets_of_variant(original, sets, scenario.variant);
+  std::vector<Change> changes = changes_of_variant(original, overrides, scenario.variant);
   if (scenario.seed != 1 || original.find("seed") != nullptr)
-    changes.push_back("seed=" + std::to_string(scenario.seed));
+    changes.push_back(Change::of_scenario("seed", std::to_string(scenario.seed)));
   changes.append_range(edits);
 
   Node root = original;
-  for (const std::string& change : changes) root = with_setting(root, variant_of_file(scenario.variant), change, scope);
+  for (const Change& change : changes) root = with_setting(root, variant_of_file(scenario.variant), change, scope);
   const bool loses_variants = original.find("variants") != nullptr && root.find("variants") == nullptr;
   return with_updated_line_names(
       text, with_values(text, root, loses_variants ? RemovedLines::commented : RemovedLines::erased));

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/change/overrides.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -17,10 +18,10 @@ enum class EditScope : std::uint8_t {
   without_variants,  // the variant becomes the scenario, and the key `variants` becomes a comment
 };
 
-/// The text from which `scenario` was read with the --set arguments `sets`, with these arguments, the seed and `edits`
-/// written into it. An edit has the form of a --set argument, and an invalid path throws OutputError.
-std::string with_settings(const Scenario& scenario, const std::string& text, const std::vector<std::string>& sets,
-                          const std::vector<std::string>& edits, EditScope scope);
+/// The text from which `scenario` was read with `overrides`, with these, the seed and `edits`
+/// written into it. An invalid path throws OutputError.
+std::string with_settings(const Scenario& scenario, const std::string& text, const Overrides& overrides,
+                          const std::vector<Change>& edits, EditScope scope);
 
 /// Turns the expectations, questions and other statements about a run into comments if they have one of these errors.
 /// They can name a part that an edit has removed.

@@ -19,9 +19,9 @@ void remove_timeline_checks(Node& timeline) {
 
 }  // namespace
 
-std::string standalone_scenario(const Scenario& scenario, const std::string& text, const std::vector<std::string>& sets,
+std::string standalone_scenario(const Scenario& scenario, const std::string& text, const Overrides& overrides,
                                 const std::string& name) {
-  Node root = tree_of_run(scenario, text, sets, {});
+  Node root = tree_of_run(scenario, text, overrides, {});
   set_field(root, "name", scalar_node(name));
   erase_field(root, "step");
   erase_field(root, "labels");

@@ -1,4 +1,4 @@
 # The syntax and the values of the expression language of `expect`, `when` and `show`.
 kafkasim_module(expression
   DEPENDS literals text
-  SOURCES expression_hints.cpp lexer.cpp parser.cpp value.cpp)
+  SOURCES expression.cpp expression_hints.cpp lexer.cpp parser.cpp value.cpp)

@@ -92,5 +92,10 @@ struct ParseError {
 
 /// Reads one line; on failure nothing and an error. Names, arguments and ids are not looked up here.
 std::optional<Line> parse_line(const std::string& text, ParseError& error);
+/// The same for a line that several values keep. It is null after an error.
+std::shared_ptr<const Line> shared_line(const std::string& text);
+
+/// All expressions of the line, each before those inside it.
+std::vector<const Expression*> expressions_in(const Line& line);
 
 }  // namespace kafkasim::sim

@@ -38,6 +38,9 @@ enum class ValueKind : std::uint8_t {
   free_form,  // read by its own reader; Option::words shows the form
 };
 
+/// What a key describes. `review --fix` changes only the design.
+enum class KeyRole : std::uint8_t { design, load };
+
 /// One key. The parts of a path are separated by `/`, because keys contain dots. `*` stands for a name that the user
 /// chose. `timeline/*/VERB` is a verb, and `timeline/*/VERB/PARAMETER` is another key of an entry with that verb.
 struct Option {
@@ -50,6 +53,7 @@ struct Option {
   std::int64_t low = 0;        // the smallest valid number (durations in ns, sizes in bytes)
   std::int64_t high = std::numeric_limits<std::int64_t>::max();
   bool modelled = true;  // false: the key is known, and using it is an error
+  KeyRole role = KeyRole::design;
 
   std::string_view key() const { return path.substr(path.rfind('/') + 1); }
 };

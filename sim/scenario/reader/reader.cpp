@@ -1,7 +1,5 @@
 #include "sim/scenario/reader/reader.hpp"
 
-#include <utility>
-
 #include <algorithm>
 #include <functional>
 #include <iterator>
@@ -9,6 +7,7 @@
 #include <optional>
 #include <span>
 #include <sstream>
+#include <utility>
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/literals/text_file.hpp"
@@ -16,12 +15,11 @@
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/differences.hpp"
-#include "sim/scenario/reader/fault_sets.hpp"
 #include "sim/scenario/reader/goal_labels.hpp"
-#include "sim/scenario/reader/overrides.hpp"
 #include "sim/scenario/reader/shadowed_keys.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
 #include "sim/scenario/reader/steady_keys.hpp"
+#include "sim/scenario/reader/tree_changes.hpp"
 #include "sim/scenario/reader/varied_checks.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
@@ -292,12 +290,12 @@ class ExpectLines {
 
 /// A `--set` of a classic group setting skips a variant that selects the consumer protocol, so that it stays usable for
 /// the other variants. `root` is `common` with that variant's settings.
-bool applies_to_variant(Diagnostics& diagnostics, const std::string& setting, const Node& common, const Node& root,
+bool applies_to_variant(Diagnostics& diagnostics, const Change& change, const Node& common, const Node& root,
                         const std::string& variant) {
-  const std::string key = full_path(root, setting.substr(0, setting.find('=')));
+  const std::string key = full_path(root, change.path().text());
   if (!is_excluded_by_protocol(root, key) || is_excluded_by_protocol(common, key)) return true;
-  diagnostics.warning({"--set " + setting, 0, 0}, "this setting does not apply to the variant '" + variant +
-                                                      "', which has group.protocol: consumer");
+  diagnostics.warning({"--set " + change.text(), 0, 0}, "this setting does not apply to the variant '" + variant +
+                                                            "', which has group.protocol: consumer");
   return false;
 }
 
@@ -315,7 +313,7 @@ std::vector<PlannedVariant> plan_variants(const std::vector<const Field*>& varia
   for (const Field* variant : variants)
     for (const VariedValues& values : combinations)
       plans.push_back({variant, &values, variant_name(variant == nullptr ? "" : variant->key, values)});
-  if (options.variants.empty() || (options.sets.empty() && options.change.empty())) return plans;
+  if (options.variants.empty() || (options.overrides.empty() && !options.tested)) return plans;
   std::vector<PlannedVariant> selected = plans;
   for (PlannedVariant& plan : selected) plan.is_wanted = false;
   for (const std::string& wanted : options.variants) {
@@ -329,10 +327,9 @@ std::vector<PlannedVariant> plan_variants(const std::vector<const Field*>& varia
 
 /// Reports the value of --vary that another option overrides. `root` has the settings of the file's variant.
 void check_varied_values(Diagnostics& diagnostics, const Node& root, const VariedValues& values,
-                         std::vector<std::string> later, const std::string& folder) {
-  std::erase_if(later, is_varied);
-  if (const std::optional<std::size_t> index = first_overridden(root, values.sets, later, folder))
-    diagnostics.error(varied_option_place(values.sets[*index]), kOverriddenValue);
+                         const std::vector<Change>& later, const std::string& folder) {
+  if (const std::optional<std::size_t> index = first_overridden(root, values.changes, later, folder))
+    diagnostics.error(varied_option_place(values.changes[*index].path()), kOverriddenValue);
 }
 
 /// Reads one scenario for each variant. Throws InputTooLarge.
@@ -340,7 +337,7 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
                    const LoadOptions& options, Loaded& loaded) {
   const std::vector<const Field*> variants = variants_of(diagnostics, base);
   const bool several = variants.front() != nullptr;
-  const std::vector<VariedValues> combinations = varied_values(base, options.sets);
+  const std::vector<VariedValues> combinations = varied_values(base, options.overrides.varied);
   const std::int64_t count = std::ssize(variants) * std::ssize(combinations);
   const Place place = several ? base.find_field("variants")->place : Place{"--vary"};
   require_within(InputLimit::variants, count, place);
@@ -371,14 +368,14 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
     expect.put_into(root, name, first);
     const std::size_t earlier_findings = found.all().size();
     if (variant != nullptr) apply_variant(found, root, *variant);
-    const std::vector<std::string> sets = with_fault_expanded(options.sets, plan.name);
-    if (options.checks_varied && !plan.values->sets.empty())
-      check_varied_values(found, root, *plan.values, sets, folder_of(path));
-    for (const std::string& setting : plan.values->sets) apply_set(found, root, setting, folder_of(path), kVaryPrefix);
-    for (const std::string& setting : sets)
-      if (!is_varied(setting) && (plan.name.empty() || applies_to_variant(found, setting, common, root, plan.name)))
-        apply_set(found, root, setting, folder_of(path));
-    if (!options.change.empty() && plan.is_wanted) apply_set(found, root, options.change, folder_of(path));
+    const std::vector<Change> changes = options.overrides.changes_of(plan.name);
+    if (options.checks_varied && !plan.values->changes.empty())
+      check_varied_values(found, root, *plan.values, changes, folder_of(path));
+    for (const Change& change : plan.values->changes) apply_change(found, root, change, folder_of(path), kVaryPrefix);
+    for (const Change& change : changes)
+      if (plan.name.empty() || applies_to_variant(found, change, common, root, plan.name))
+        apply_change(found, root, change, folder_of(path));
+    if (options.tested && plan.is_wanted) apply_change(found, root, *options.tested, folder_of(path));
     Context context{.diagnostics = found,
                     .folder = folder_of(path),
                     .variants = several ? variants : kNoVariants,
@@ -386,8 +383,8 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
                     .first = first,
                     .usage = usage};
     Scenario scenario = read_scenario(context, root, options);
-    if (!options.sets.empty()) warn_of_shadowed_keys(found, root, scenario);
-    ineffective.add_variant(plan.values->sets, std::span{found.all()}.subspan(earlier_findings));
+    if (!options.overrides.empty()) warn_of_shadowed_keys(found, root, scenario);
+    ineffective.add_variant(plan.values->changes, std::span{found.all()}.subspan(earlier_findings));
     usage = context.usage.for_next_variant();
     scenario.file = path;
     scenario.variant = plan.name;

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/scenario/change/overrides.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 #include "sim/scenario/yaml/invalid_definitions.hpp"
@@ -14,12 +15,13 @@
 namespace kafkasim::sim {
 
 struct LoadOptions {
-  std::vector<std::string> sets;      // PATH=VALUE, applied in order after the variant's settings; see also is_varied()
-  std::optional<std::uint64_t> seed;  // outranks the file and `sets`
+  Overrides overrides{};
+  std::optional<std::uint64_t> seed{};  // it overrides the file and `overrides`
   /// The variants that the caller will run. An override can be invalid in the others, so a load with overrides neither
   /// returns them nor reports their errors. If this is empty or has an unknown name, all variants are loaded.
   std::vector<std::string> variants{};
-  std::string change{};             // one more PATH=VALUE, applied regardless of group.protocol
+  /// One more change, which a rerun tests. It is applied last, and regardless of group.protocol.
+  std::optional<Change> tested{};
   bool served = false;              // the scenario has a real application, even without the key `outside`
   std::vector<std::string> told{};  // the timeline entries of `kafkasim tell`
   /// The user has typed the options, so a --vary that does not apply is an error. A rerun may override it on purpose.

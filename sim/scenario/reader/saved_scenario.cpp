@@ -3,11 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/reader/config_files.hpp"
-#include "sim/scenario/reader/fault_sets.hpp"
-#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
@@ -58,9 +55,18 @@ bool collect_sample_files(Node& node, const fs::path& folder, std::vector<SavedF
   return renamed;
 }
 
+// The change without private values, with its properties inlined, and with the saved names of its sample files.
+Change saved_change(const Change& change, const fs::path& folder, std::vector<SavedFile>& files) {
+  Diagnostics ignored;
+  Node value = change.value();
+  const bool inlined = expand_config_file(ignored, change.path().text(), value, folder.string());
+  const bool moved = collect_sample_files(value, folder, files) || inlined;
+  return redact_values(value) || moved ? Change{change.path(), std::move(value)} : change;
+}
+
 }  // namespace
 
-std::vector<SavedFile> files_to_save(const std::string& path, std::string_view text, std::vector<std::string>& sets) {
+std::vector<SavedFile> files_to_save(const std::string& path, std::string_view text, Overrides& overrides) {
   Diagnostics ignored;  // the scenario has been read and checked before
   Node root = parse_yaml(path, text, ignored);
   fs::path name = fs::path{path}.filename();
@@ -73,22 +79,13 @@ std::vector<SavedFile> files_to_save(const std::string& path, std::string_view t
   if (renamed || redacted || mentions_unmodelled(text))
     files.front().text =
         "# The scenario as it was run. Comments and the values of unmodelled settings are omitted.\n" + yaml_text(root);
-  std::erase_if(sets, [](const std::string& set) {
-    return !is_fault(set) && is_unmodelled_key(set.substr(0, set.find('=')));
-  });
-  for (std::string& set : sets) {
-    if (is_fault(set)) continue;
-    const std::size_t start = set.find('=') + 1;
-    const std::size_t key = is_varied(set) ? kVaryPrefix.size() : 0;
-    std::vector<std::string> values;
-    for (const std::string& value : key > 0 ? split_values(set.substr(start)) : std::vector{set.substr(start)}) {
-      Node node = parse_yaml("", value, ignored);
-      const bool inlined = expand_config_file(ignored, set.substr(key, start - 1 - key), node, folder.string());
-      const bool moved = collect_sample_files(node, folder, files) || inlined;
-      values.push_back(redact_values(node) || moved ? yaml_text(node, YamlStyle::one_line) : value);
-    }
-    set.erase(start).append(joined(values, ","));
+  for (std::vector<Change>* changes : {&overrides.changes, &overrides.changes_after_fault}) {
+    std::erase_if(*changes, [](const Change& change) { return is_unmodelled_key(change.path().text()); });
+    for (Change& change : *changes) change = saved_change(change, folder, files);
   }
+  std::erase_if(overrides.varied, [](const VariedKey& key) { return is_unmodelled_key(key.path.text()); });
+  for (VariedKey& key : overrides.varied)
+    for (std::string& value : key.values) value = saved_change({key.path, value}, folder, files).yaml();
   return files;
 }
 

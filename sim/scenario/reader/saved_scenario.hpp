@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/scenario/change/overrides.hpp"
+
 namespace kafkasim::sim {
 
 struct SavedFile {
@@ -15,8 +17,8 @@ struct SavedFile {
 
 /// Returns the scenario, followed by the sample files that it reads. The text is unchanged unless it mentions
 /// unmodelled settings, or reads properties files or files in other folders. In those cases it is rewritten without
-/// comments and unmodelled values, with the properties inlined and the new file names. The --set arguments in `sets`
-/// (PATH=VALUE) are rewritten to fit the saved scenario.
-std::vector<SavedFile> files_to_save(const std::string& path, std::string_view text, std::vector<std::string>& sets);
+/// comments and unmodelled values, with the properties inlined and the new file names. `overrides` are rewritten
+/// to fit the saved scenario.
+std::vector<SavedFile> files_to_save(const std::string& path, std::string_view text, Overrides& overrides);
 
 }  // namespace kafkasim::sim

@@ -133,9 +133,8 @@ std::string shortest_key(const Node& root, const std::string& path) {
   return path;
 }
 
-std::string shortest_set(const Node& root, const std::string& set) {
-  const std::size_t equals = std::min(set.find('='), set.size());
-  return shortest_key(root, set.substr(0, equals)) + set.substr(equals);
+Change with_shortest_key(const Node& root, const Change& change) {
+  return change.moved_to(KeyPath::parse(shortest_key(root, change.path().text())));
 }
 
 }  // namespace kafkasim::sim

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/change/change.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
@@ -19,7 +20,7 @@ std::string full_path(const Node& root, const std::string& key);
 /// The shortest key that stands only for this path, whichever keys the scenario writes.
 std::string shortest_key(const Node& root, const std::string& path);
 
-/// PATH=VALUE with the shortest key.
-std::string shortest_set(const Node& root, const std::string& set);
+/// The same for a change.
+Change with_shortest_key(const Node& root, const Change& change);
 
 }  // namespace kafkasim::sim

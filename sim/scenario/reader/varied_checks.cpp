@@ -1,11 +1,10 @@
 #include "sim/scenario/reader/varied_checks.hpp"
 
 #include <algorithm>
-#include <set>
 #include <string_view>
 
-#include "sim/scenario/reader/overrides.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
+#include "sim/scenario/reader/tree_changes.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
 
 namespace kafkasim::sim {
@@ -13,45 +12,45 @@ namespace {
 
 constexpr std::string_view kCannotApply = "this option cannot change the results: ";
 
-std::string assigned_key(const std::string& assignment) { return assignment.substr(0, assignment.find('=')); }
+// Whether the finding is about any value of the option at this place. The place of a value is "--vary acks=0".
+bool is_about_option(const Diagnostic& finding, const Place& option) {
+  return finding.place.file == option.file || finding.place.file.starts_with(option.file + "=");
+}
 
 }  // namespace
 
 // A value is still in the tree if applying it again changes nothing. That covers maps, null and a number of members.
-std::optional<std::size_t> first_overridden(Node root, std::span<const std::string> varied,
-                                            std::span<const std::string> later, const std::string& folder) {
+std::optional<std::size_t> first_overridden(Node root, std::span<const Change> varied, std::span<const Change> later,
+                                            const std::string& folder) {
   if (varied.empty() || varied.size() + later.size() == 1) return std::nullopt;
-  Diagnostics errors;                 // the reader reports them
-  std::vector<std::string> resolved;  // a later option can change the meaning of a short key
-  for (const std::string& assignment : varied) {
-    const std::string key = assigned_key(assignment);
-    resolved.push_back(full_path(root, key) + assignment.substr(key.size()));
-    apply_set(errors, root, assignment, folder);
+  Diagnostics errors;            // the reader reports them
+  std::vector<Change> resolved;  // a later option can change the meaning of a short key
+  for (const Change& change : varied) {
+    resolved.push_back(change.moved_to(KeyPath::parse(full_path(root, change.path().text()))));
+    apply_change(errors, root, change, folder);
   }
-  for (const std::string& assignment : later) apply_set(errors, root, assignment, folder);
+  for (const Change& change : later) apply_change(errors, root, change, folder);
   if (errors.has_errors()) return std::nullopt;
   for (std::size_t i = 0; i < resolved.size(); ++i) {
     Node again = root;
-    apply_set(errors, again, resolved[i], folder);
+    apply_change(errors, again, resolved[i], folder);
     if (errors.has_errors() || !has_same_values(root, again)) return i;
   }
   return std::nullopt;
 }
 
-Place varied_option_place(const std::string& assignment) {
-  return {std::string{kVaryPrefix} + assigned_key(assignment)};
-}
+Place varied_option_place(const KeyPath& path) { return {std::string{kVaryPrefix} + path.text()}; }
 
-void IneffectiveOptions::add_variant(std::span<const std::string> varied, std::span<const Diagnostic> findings) {
+void IneffectiveOptions::add_variant(std::span<const Change> varied, std::span<const Diagnostic> findings) {
   for (std::size_t i = 0; i < varied.size(); ++i) {
-    if (i == options_.size()) options_.push_back({assigned_key(varied[i])});
-    const std::string start = varied_option_place(varied[i]).file + "=";
-    const auto found = std::ranges::find_if(findings, [&](const Diagnostic& finding) {
-      return finding.no_effect && (finding.place.file + "=").starts_with(start);
-    });
+    if (i == options_.size()) options_.push_back({varied[i].path()});
+    const Place place = varied_option_place(varied[i].path());
+    const auto found = std::ranges::find_if(
+        findings, [&](const Diagnostic& finding) { return finding.no_effect && is_about_option(finding, place); });
     // A map or a file of settings can have other keys that apply.
-    const std::string_view value = std::string_view{varied[i]}.substr(options_[i].key.size() + 1);
-    const bool has_several_keys = value.ends_with(".properties") || (value.starts_with('{') && value.contains(','));
+    const Node& value = varied[i].value();
+    const bool has_several_keys = value.text.ends_with(".properties") || value.fields.size() > 1 ||
+                                  (value.is_map() && value.fields.size() == 1 && value.fields.front().value.is_map());
     if (found == findings.end() || has_several_keys)
       options_[i].applies = true;
     else
@@ -61,16 +60,16 @@ void IneffectiveOptions::add_variant(std::span<const std::string> varied, std::s
 
 void IneffectiveOptions::report(Diagnostics& diagnostics) const {
   for (const VariedOption& option : options_)
-    if (!option.applies)
-      diagnostics.error(varied_option_place(option.key), std::string{kCannotApply} + option.reason);
+    if (!option.applies) diagnostics.error(varied_option_place(option.path), std::string{kCannotApply} + option.reason);
 }
 
 void remove_repeated_reasons(std::vector<Diagnostic>& findings) {
-  std::set<std::string> refused;
+  std::vector<Place> refused;
   for (const Diagnostic& finding : findings)
-    if (finding.message.starts_with(kCannotApply)) refused.insert(finding.place.file);
+    if (finding.message.starts_with(kCannotApply)) refused.push_back(finding.place);
   std::erase_if(findings, [&](const Diagnostic& finding) {
-    return finding.no_effect && refused.contains(assigned_key(finding.place.file));
+    return finding.no_effect &&
+           std::ranges::any_of(refused, [&](const Place& option) { return is_about_option(finding, option); });
   });
 }
 

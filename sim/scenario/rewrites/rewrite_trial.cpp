@@ -55,7 +55,8 @@ class RewriteTrial {
       : written_{written}, load_{load}, syntax_errors_{syntax_errors(written)} {
     for (const std::string_view line : text_lines(written.text)) original_.lines.emplace_back(line);
     first_set_ = original_.lines.size();
-    for (const std::string& set : written.sets) original_.lines.push_back(with_first_replaced(set, "=", ": "));
+    for (const Change& change : written.changes)
+      original_.lines.push_back(with_first_replaced(change.text(), "=", ": "));
     for (const Diagnostic& diagnostic : diagnostics)
       if (auto error = locate(diagnostic, original_, syntax_errors_)) known_.emplace(error->line, std::move(*error));
   }
@@ -80,9 +81,9 @@ class RewriteTrial {
     return found.sorted();
   }
 
-  std::string set_of(const Attempt& attempt, std::size_t line) const {
-    return attempt.changes.contains(line) ? with_first_replaced(attempt.lines[line], ": ", "=")
-                                          : written_.sets[line - first_set_];
+  Change change_of(const Attempt& attempt, std::size_t line) const {
+    return attempt.changes.contains(line) ? Change::parse(with_first_replaced(attempt.lines[line], ": ", "="))
+                                          : written_.changes[line - first_set_];
   }
 
   // Returns nothing for a warning, and for an error in another file.
@@ -94,7 +95,7 @@ class RewriteTrial {
                        static_cast<std::size_t>(std::max(found.place.column, 1) - 1), found.message,
                        std::ranges::any_of(syntax, [&](const Diagnostic& d) { return d.place == found.place; })};
     for (std::size_t line = first_set_; line < attempt.lines.size(); ++line) {
-      if (found.place.file != "--set " + redacted_set(set_of(attempt, line))) continue;
+      if (found.place.file != "--set " + change_of(attempt, line).redacted_text()) continue;
       // An error in a --set has no column, so the text that the message quotes gives it.
       const std::string& text = attempt.lines[line];
       const std::size_t column = text.find(parts_of_message(found.message).subject, text.find(": "));
@@ -107,7 +108,7 @@ class RewriteTrial {
     WrittenScenario changed{written_.file, {}, {}};
     for (std::size_t line = 0; line < first_set_; ++line) changed.text.append(attempt.lines[line]).append("\n");
     for (std::size_t line = first_set_; line < attempt.lines.size(); ++line)
-      changed.sets.push_back(set_of(attempt, line));
+      changed.changes.push_back(change_of(attempt, line));
     const TrialLoad loaded = load_(changed);
     --loads_left_;
     const std::size_t count = loaded.diagnostics.size();

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/change/change.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -13,7 +14,7 @@ namespace kafkasim::sim {
 /// A scenario as the user has written it.
 struct WrittenScenario {
   std::string file, text;
-  std::vector<std::string> sets;  // the arguments of --set
+  std::vector<Change> changes;  // of --set
 };
 
 struct TrialLoad {

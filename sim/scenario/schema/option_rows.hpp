@@ -7,6 +7,12 @@
 
 namespace kafkasim::sim {
 
+/// The row of a key that describes the records or the work that they need.
+constexpr Option of_load(Option option) {
+  option.role = KeyRole::load;
+  return option;
+}
+
 std::span<const Option> cluster_options();     // top level, cluster, topics
 std::span<const Option> queue_options();       // queues, direct
 std::span<const Option> mirror_options();      // mirror

@@ -45,10 +45,10 @@ constexpr Option kClientsRows[] = {
     {"producers/*/instances", K::count, "",
      "Runs this many copies of the producer, named NAME/1, NAME/2 and so on. Each copy sends at the full `rate`.",
      "3", "", 1, 10000},
-    {"producers/*/rate", K::rate, "",
+    of_load({"producers/*/rate", K::rate, "",
      "How fast the application calls `send()`: a constant rate, `poisson(RATE)`, `on_off(RATE, ON, OFF)`, `max`, "
      "`await(N)`, or a list of steps. Without a rate, the producer sends only when the timeline tells it to.",
-     "2000/s"},
+     "2000/s"}),
     {"producers/*/rate/*/for", K::duration, "",
      "The length of this step. It is required. The producer stops sending after the last step.", "10s", "", 1},
     {"producers/*/rate/*/rate", K::free_form, "",
@@ -99,9 +99,9 @@ constexpr Option kClientsRows[] = {
     {"producers/*/key.size", K::size_distribution, "",
      "The size of each record's key. It has an effect only with `key`. By default a key is as long as its text, so "
      "`k17` has 3 bytes. A constant size cannot make a key shorter than that.", "36B"},
-    {"producers/*/key", K::key_model, "none",
+    of_load({"producers/*/key", K::key_model, "none",
      "The keys of the records: `none`, `constant(KEY)`, `sequence(N)`, `uniform(N)`, `zipf(N, S)` or `hot(SHARE, N)`.",
-     "uniform(1000)"},
+     "uniform(1000)"}),
     {"producers/*/partition", K::partition_choice, "by the partitioner",
      "Bypasses Kafka's default partitioner. A number sends every record to that partition. `round_robin` sends the "
      "records to the partitions in turn. A map such as `{ k0: [0, 1], k1: 2, others: hash }` is a custom partitioner: "
@@ -181,9 +181,9 @@ constexpr Option kClientsRows[] = {
      "The number of members, from 0 to 1000. To configure members individually, write a map from member number to "
      "overrides. The highest number in the map is then the size of the group. With `queue`, only a number from 1 is "
      "allowed.", "3", "2 or { 1: { rack: a }, 2: { start: 10s } }"},
-    {"consumers/*/process", K::duration_distribution, "0s",
+    of_load({"consumers/*/process", K::duration_distribution, "0s",
      "The time that the application needs to process one record. With `manual` the member has no poll loop and polls "
-     "only at `poll` entries in the timeline.", "2ms"},
+     "only at `poll` entries in the timeline.", "2ms"}),
     {"consumers/*/process.poll", K::duration_distribution, "0s",
      "Additional processing time for each `poll()` that returns records, such as one database write per batch.", "20ms"},
     {"consumers/*/consume", K::count, "",
@@ -266,7 +266,7 @@ constexpr Option kClientsRows[] = {
      "With `then: crash` or `then: close`, the time until the process is restarted. By default it restarts 5 s after "
      "a crash and does not restart after a close.", "10s"},
     {"consumers/*/slow.records", K::section, "", kSlowRecords},
-    {"consumers/*/slow.records/process", K::duration_distribution, "", kSlowTime, "30s"},
+    of_load({"consumers/*/slow.records/process", K::duration_distribution, "", kSlowTime, "30s"}),
     {"consumers/*/slow.records/share", K::share, "", kSlowShare, "1%"},
     {"consumers/*/slow.records/keys", K::names, "", kSlowKeys, "[k3, k7]"},
     {"consumers/*/slow.records/offsets", K::free_form, "", kSlowOffsets, "{ orders-0: [37, 40] }", "{ orders-0: 37 }"},
@@ -398,10 +398,10 @@ constexpr Option kClientsRows[] = {
     {"pipelines/*/state.store/num.standby.replicas", K::count, "0",
      "The number of other instances that keep a replica of each store up to date. It must be 0, or at least "
      "`instances` minus 1.", "1"},
-    {"pipelines/*/process", K::duration_distribution, "0s",
-     "The time that the application needs to process one record.", "2ms"},
+    of_load({"pipelines/*/process", K::duration_distribution, "0s",
+     "The time that the application needs to process one record.", "2ms"}),
     {"pipelines/*/slow.records", K::section, "", kSlowRecords},
-    {"pipelines/*/slow.records/process", K::duration_distribution, "", kSlowTime, "30s"},
+    of_load({"pipelines/*/slow.records/process", K::duration_distribution, "", kSlowTime, "30s"}),
     {"pipelines/*/slow.records/share", K::share, "", kSlowShare, "1%"},
     {"pipelines/*/slow.records/keys", K::names, "", kSlowKeys, "[k3, k7]"},
     {"pipelines/*/slow.records/offsets", K::free_form, "", kSlowOffsets, "{ orders-0: [37, 40] }", "{ orders-0: 37 }"},

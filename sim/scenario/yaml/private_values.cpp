@@ -44,19 +44,6 @@ bool looks_secret(std::string_view word) {
   return std::ranges::any_of(keywords, [&](const char* keyword) { return word.contains(keyword); });
 }
 
-// Whether an error message must hide the value of this key. The value of a misspelled setting is hidden too.
-bool hides_value(std::string_view key) {
-  if (const auto known = lookup_by_suffix(key, is_modelled_anywhere)) return !*known;
-  if (looks_secret(key)) return true;
-  if (!key.contains('.')) return false;
-  const auto is_option = [](std::string_view suffix) {
-    if (suffix == "config") return false;  // its value is a map of settings, which is checked key by key
-    const auto& table = option_table();
-    return std::ranges::any_of(table, [&](const Option& row) { return row.key() == suffix; });
-  };
-  return !lookup_by_suffix(key, is_option);
-}
-
 bool is_setting_character(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
 }
@@ -108,6 +95,18 @@ bool hide_unknown_settings(Node& settings) {
 
 }  // namespace
 
+bool hides_value(std::string_view key) {
+  if (const auto known = lookup_by_suffix(key, is_modelled_anywhere)) return !*known;
+  if (looks_secret(key)) return true;
+  if (!key.contains('.')) return false;
+  const auto is_option = [](std::string_view suffix) {
+    if (suffix == "config") return false;  // its value is a map of settings, which is checked key by key
+    const auto& table = option_table();
+    return std::ranges::any_of(table, [&](const Option& row) { return row.key() == suffix; });
+  };
+  return !lookup_by_suffix(key, is_option);
+}
+
 bool is_unmodelled_key(std::string_view key) {
   // These two are no secrets, and the listeners of real applications use them.
   if (key.ends_with("sasl.mechanism") || key.ends_with("ssl.client.auth")) return false;
@@ -135,19 +134,6 @@ bool redact_values(Node& node, bool is_config) {
   }
   for (Node& item : node.items) found = redact_values(item) || found;
   return found;
-}
-
-std::string redacted_set(const std::string& set) {
-  const std::size_t equals = set.find('=');
-  if (equals == std::string::npos) return set;
-  const std::string path = set.substr(0, equals);
-  Diagnostics ignored;
-  Node value = parse_yaml("", std::string_view{set}.substr(equals + 1), ignored);
-  // A path such as topics.orders ends with a name that the user chose. Its map is checked key by key.
-  const std::size_t dot = path.find('.');
-  const bool is_named = value.is_map() && dot == path.rfind('.') && find_option(path.substr(0, dot) + "/*") != nullptr;
-  if (!is_named && hides_value(path) && !set.ends_with("=null")) return path;
-  return redact_values(value) ? path + "=" + yaml_text(value, YamlStyle::one_line) : set;
 }
 
 void attach_source_line(Diagnostic& diagnostic, std::string_view line) {

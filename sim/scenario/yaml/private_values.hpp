@@ -17,8 +17,8 @@ bool is_unmodelled_key(std::string_view key);
 /// itself a `config:` map.
 bool redact_values(Node& node, bool is_config = false);
 
-/// Returns the --set argument `PATH=VALUE` without unmodelled values. If the whole value is private, it returns PATH.
-std::string redacted_set(const std::string& set);
+/// Whether the value of this key or path is private as a whole, because it may be an unmodelled or misspelled setting.
+bool hides_value(std::string_view key);
 
 /// Stores the source line in the diagnostic, without the values of unmodelled or unknown settings.
 void attach_source_line(Diagnostic& diagnostic, std::string_view line);

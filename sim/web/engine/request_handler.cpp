@@ -10,11 +10,12 @@
 #include <utility>
 #include <vector>
 
+#include "sim/advice/review/chosen_fault.hpp"
 #include "sim/advice/review/review.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/api/exit_code.hpp"
 #include "sim/api/load.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -27,10 +28,11 @@
 #include "sim/course/search/lesson_search.hpp"
 #include "sim/present/advice/page_causes.hpp"
 #include "sim/present/advice/review_json.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/present/page/page_file.hpp"
 #include "sim/present/stored/stored_scenario.hpp"
-#include "sim/present/terminal/shell_text.hpp"
+#include "sim/scenario/change/shell_text.hpp"
 #include "sim/scenario/edit/settings_edit.hpp"
 #include "sim/scenario/edit/standalone_scenario.hpp"
 #include "sim/scenario/edit/timeline_edit.hpp"
@@ -124,13 +126,13 @@ class RequestedScenario {
       : files_{files},
         file_{request["file"].string()},
         variant_{request["variant"].string()},
-        options_{request["sets"].strings(), requested_seed(request), {}} {
+        options_{read_stored_overrides(request["sets"].strings()), requested_seed(request), {}} {
     load_valid_variants(request["text"].string());
   }
 
   const LoadedFiles& loaded() const { return loaded_; }
   bool is_valid() const { return !loaded_.scenarios.empty(); }
-  const std::vector<std::string>& sets() const { return options_.sets; }
+  const Overrides& overrides() const { return options_.overrides; }
 
   // The variant that the request names, or else all variants.
   std::vector<ScenarioPtr> variants() const {
@@ -139,14 +141,14 @@ class RequestedScenario {
     return loaded_.scenarios.front();
   }
 
-  void edit(const std::vector<std::string>& edits) {
+  void edit(const std::vector<Change>& edits) {
     const ScenarioPtr scenario = variants().front();
     const std::string text = loaded_.texts.front();
-    const std::vector<std::string> sets = std::exchange(options_, {}).sets;
+    const Overrides written = std::exchange(options_, {}).overrides;
     variant_ = variant_of_file(variant_);
     // A change for all variants can make another variant invalid.
     for (const EditScope scope : {EditScope::all_variants, EditScope::own_variant, EditScope::without_variants}) {
-      const std::string changed = with_settings(*scenario, text, sets, edits, scope);
+      const std::string changed = with_settings(*scenario, text, written, edits, scope);
       LoadedFiles loaded = load(changed);
       if (loaded.scenarios.empty()) loaded = load(without_invalid_statements(changed, loaded.findings));
       if (scope == EditScope::all_variants || !loaded.scenarios.empty()) loaded_ = std::move(loaded);
@@ -170,7 +172,7 @@ class RequestedScenario {
   // Throws OutputError if the key `review` is invalid, or if the scenario has no traffic.
   Review pending_review() const {
     Diagnostics diagnostics;
-    std::optional<Review> review = prepare_review({file_, loaded_.texts.front(), sets(), variants()}, diagnostics);
+    std::optional<Review> review = prepare_review({file_, loaded_.texts.front(), overrides(), variants()}, diagnostics);
     if (!review) throw OutputError{render_within(diagnostics.sorted(), false, kDiagnosticColumns)};
     return std::move(*review);
   }
@@ -178,7 +180,7 @@ class RequestedScenario {
   // Turns the scenario into one run of a row of its review, as `--fault` does.
   void inject(const std::string& fault, const JudgeHost& host) {
     ChosenFault chosen = choose_fault_run(pending_review(), fault, options_.seed, host);
-    options_.sets.push_back(std::move(chosen.set));
+    options_.overrides.append({.fault = std::move(chosen.fault)});
     options_.seed = chosen.seed;
     if (!variant_.empty()) options_.variants = {variant_};
     loaded_ = load(loaded_.texts.front());
@@ -190,7 +192,7 @@ class RequestedScenario {
     std::int64_t per_second = 0;
     for (const ProducerSpec& producer : variants().front()->producers) per_second += producer.rate.per_1000s / 1000;
     if (per_second > (records + kMaxExtraRecords) / std::max(1LL, std::stoll(seconds))) return;
-    options_.sets.push_back("duration=" + seconds + "s");
+    options_.overrides.add(Change::of_scenario("duration", seconds + "s"));
     options_.variants.clear();
     if (const std::string& name = variants().front()->variant; !name.empty()) options_.variants = {name};
     LoadedFiles changed = load(loaded_.texts.front());
@@ -200,7 +202,7 @@ class RequestedScenario {
  private:
   LoadedFiles load(const std::string& text) {
     files_.add(file_, text);
-    return read_files({file_}, options_);
+    return load_files({file_}, options_);
   }
 
   // Loads all variants if possible, so that a changed text stays valid in each one.
@@ -221,17 +223,19 @@ class RequestedScenario {
 // `page` receives the data of the report, unless it is null. A run that only serves a comparison explains nothing.
 Result run_with_progress(const ScenarioPtr& scenario, PageRun* page, EngineProgress progress, bool explains = true) {
   RunWatch watch;
+  RunDocuments documents;
   if (page != nullptr) {
-    watch.page = &page->data;
-    watch.stored = &page->stored;
+    documents.page = &page->data;
+    documents.stored = &page->stored;
+    documents.causes = page_causes;
+    watch.output = &documents;
   }
   watch.story = explains;
-  watch.causes = page_causes;
   watch.go_on = [progress](std::uint64_t, Instant now) {
     progress(now);
     return true;
   };
-  return run_recorded(scenario, watch).value();
+  return run_scenario(scenario, watch).value();
 }
 
 void add_comparison(RequestedScenario before, const std::vector<Result>& results, PageContents& page,
@@ -251,7 +255,11 @@ void add_comparison(RequestedScenario before, const std::vector<Result>& results
 }
 
 EngineResponse review_response(Review review, const std::string& fault, EngineProgress progress) {
-  if (!fault.empty()) run_review(review, {.fault = fault}, host_in_sequence(progress));
+  if (!fault.empty()) {
+    ReviewOutcome outcome = run_review(std::move(review), {.fault = fault}, host_in_sequence(progress));
+    if (outcome.stop) throw *outcome.stop;
+    review = std::move(outcome.review);
+  }
   JsonWriter json{JsonWriter::Style::one_line};
   json.begin_object();
   write_review(json.key("review"), review);
@@ -263,7 +271,7 @@ EngineResponse handle_run(const JsonValue& request, EngineProgress progress) {
   MemoryFiles files;
   for (const JsonValue& data : request["data"].elements()) files.add(data["file"].string(), data["text"].string());
   RequestedScenario requested{request, files};
-  if (request["edit"] && requested.is_valid()) requested.edit(request["edit"].strings());
+  if (request["edit"] && requested.is_valid()) requested.edit(parse_changes(request["edit"].strings()));
   if (const std::vector<std::string> entries = request["add"].strings(); !entries.empty() && requested.is_valid())
     requested.add(entries);
   if (request["fault"] && requested.is_valid()) requested.inject(request["fault"].string(), host_in_sequence(progress));
@@ -275,15 +283,15 @@ EngineResponse handle_run(const JsonValue& request, EngineProgress progress) {
   const std::vector<ScenarioPtr> scenarios = requested.variants();
   const Scenario& first = *scenarios.front();
   const std::string& text = loaded.texts.front();
-  const std::vector<std::string>& sets = requested.sets();
+  const Overrides& overrides = requested.overrides();
   std::string saved = request["edit"] ? text : "";
-  if (request["save"]) saved = standalone_scenario(first, text, sets, request["save"].string());
+  if (request["save"]) saved = standalone_scenario(first, text, overrides, request["save"].string());
   EngineResponse response{exit_code::holds, diagnostics_json(loaded.findings, messages, saved)};
   if (request["run"].text() == "false") return response;
 
   PageContents page;
   page.sources.push_back({first.file, text});
-  page.command = replay_command(first.file, first.seed, sets);
+  page.command = replay_command(first.file, first.seed, overrides);
   if (loaded.scenarios.front().size() == 1) page.command += variant_options({first.variant});
   std::vector<Result> results;
   for (const ScenarioPtr& scenario : scenarios) {

@@ -5,7 +5,7 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/parallel.hpp"
@@ -50,7 +50,7 @@ std::vector<RecordPicture> pictures_of(const std::shared_ptr<const Scenario>& sc
   std::vector<RecordPicture> pictures;
   RunWatch watch;
   watch.pictures = &pictures;
-  run_recorded(scenario, watch);
+  run_scenario(scenario, watch);
   return pictures;
 }
 
@@ -263,7 +263,7 @@ TEST_CASE("the last picture of each step agrees with the metrics of its run", "[
         for (const auto& group : partition.groups)
           for (const auto& record : group.received) received[group.name] += record.count;
       }
-      const Result result = *run_recorded(scenario, {});
+      const Result result = *run_scenario(scenario, {});
       if (pictures.back().partitions.front().leader >= 0) CHECK(missing == result.total["lost"]);
       CHECK(duplicates == result.total["duplicated"]);
       for (const auto& [group, figures] : result.delivery) CHECK(received[group] == figures["delivered"]);

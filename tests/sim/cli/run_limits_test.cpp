@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/advice/reruns/remedy.hpp"
+#include "sim/advice/reruns/rerun_plan.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"
 #include "tests/support/scratch.hpp"

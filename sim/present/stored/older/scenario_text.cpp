@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/present/stored/older/metric_names.hpp"
+#include "sim/scenario/change/overrides.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/tree.hpp"
@@ -89,7 +90,7 @@ bool has_member_map(const Node& node) {
 }
 
 void convert_set(const std::string& set, const Node& root, ConvertedScenario& converted) {
-  const std::size_t start = is_varied(set) ? kVaryPrefix.size() : 0, equals = set.find('=');
+  const std::size_t start = set.starts_with(kVaryPrefix) ? kVaryPrefix.size() : 0, equals = set.find('=');
   if (equals == std::string::npos) return converted.sets.push_back(set);
   std::string path = set.substr(start, equals - start), value = set.substr(equals + 1);
   rename_plots(tree_of(value), path == "plots", value);

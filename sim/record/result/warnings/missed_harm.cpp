@@ -85,6 +85,7 @@ void fail_missed_harms(const View& view, const Verdict& verdict, Result& result)
     }
     check.holds = false;
     check.miss = harm.warning;
+    if (!harm.warning.suggestion.empty()) check.measured_condition = shared_line(harm.warning.suggestion);
     if (!harm.own) continue;
     check.value = harm.own->value;
     check.measured = harm.own->measured;

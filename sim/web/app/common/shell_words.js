@@ -1,4 +1,4 @@
-// Quotes the words of suggested commands, with the same rules as shell_word() in sim/present/terminal/shell_text.cpp.
+// Quotes the words of suggested commands, with the same rules as shell_word() in sim/scenario/change/shell_text.cpp.
 
 const UNPRINTABLE = /[\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/u;
 

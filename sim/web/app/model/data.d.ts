@@ -1,5 +1,5 @@
-// The types of the report's data (page.json) and of the engine's interface. sim/present/page/README.md describes the data,
-// including the fields that no script reads. Times are in seconds.
+// The types of the report's data (page.json) and of the engine's interface. sim/present/page/README.md describes the
+// data, including the fields that no script reads. Times are in seconds.
 
 /** A time series as [t, v, t, v, ...]. Values between two points are interpolated linearly. */
 type Curve = number[];

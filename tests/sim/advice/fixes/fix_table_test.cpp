@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/advice/fixes/config_change.hpp"
+#include "sim/advice/fixes/proposals.hpp"
 #include "sim/advice/symptoms/metric_problems.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/metrics/metric_table.hpp"
@@ -38,12 +38,15 @@ Example example_of(const test::Case& row) {
 }
 
 // The errors of the changed scenario. Returns nothing unless the row and its prerequisite both change it.
-std::optional<std::string> errors_with(const FixRow& row, const Example& example) {
-  const std::optional<ConfigChange> change = change_of(row, example.finding, example.symptom, example.scenario);
-  if (!change || change->already_set || (!row.prerequisite.empty() && change->prerequisite.empty())) return {};
-  std::vector<std::string> sets{change->prerequisite, change->conflicts.removal(), change->set};
-  std::erase(sets, "");
-  const Loaded loaded = load_scenario("example.yaml", example.text, {sets, std::nullopt});
+std::optional<std::string> errors_with(const Fix& row, const Example& example) {
+  const std::optional<Proposal> proposal =
+      propose(row, fix_subject(example.scenario, example.finding, example.symptom));
+  if (!proposal || proposal->is_already_set || (row.prerequisite && !proposal->prerequisite)) return {};
+  LoadOptions options;
+  for (const std::optional<Change>& change : {proposal->prerequisite, proposal->conflicts.removal()})
+    if (change) options.overrides.add(*change);
+  options.overrides.add(proposal->change);
+  const Loaded loaded = load_scenario("example.yaml", example.text, options);
   return loaded.scenarios.empty() ? render(loaded.diagnostics, false) : "";
 }
 
@@ -51,7 +54,7 @@ TEST_CASE("each row of the fix table changes some scenario into a valid one", "[
   std::vector<Example> examples;
   for (const test::Case& row : test::read_cases(test::source_path("tests/sim/advice/fixes/fixable.txt")))
     examples.push_back(example_of(row));
-  for (const FixRow& row : all_fix_rows()) {
+  for (const Fix& row : all_fixes()) {
     std::string errors;
     bool loads = false;
     for (std::size_t i = 0; i < examples.size() && !loads; ++i) {
@@ -59,9 +62,10 @@ TEST_CASE("each row of the fix table changes some scenario into a valid one", "[
       loads = found && found->empty();
       errors += found.value_or("");
     }
-    INFO(row.set << "  " << row.prerequisite << "\n" << errors);
+    INFO(row.change.key << "=" << row.change.value.fixed << " for " << id_of(row.causes.front()) << "\n" << errors);
     CHECK(loads);
-    CHECK((row.tradeoff.empty() || find_template(row.tradeoff) != nullptr));
+    CHECK((row.weakened_guarantee.empty() || find_template(row.weakened_guarantee) != nullptr));
+    CHECK((row.risk.empty() || find_template(row.risk) != nullptr));
   }
 }
 

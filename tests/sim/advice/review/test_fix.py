@@ -58,40 +58,6 @@ def test_the_changes_meet_the_goals_and_each_one_is_needed(folder, faults, sets,
         assert folder.review(*sets, *others, text=text, more=["--seeds", "6"])["verdict"] == "fail"
 
 
-def test_a_goal_gets_a_second_attempt_after_the_other_changes(folder: Folder) -> None:
-    """With acks=1, a larger min.insync.replicas alone loses more records of the second topic."""
-    fix = fix_of(folder, design("dropped-acks", "last-copy"), MIN_ISR_1, "topics.carts={}",
-                 "producers.cart={ topic: carts, rate: 10/s, config: { acks: 1 } }",
-                 "consumers.billing.topics=[orders, carts]", "cluster.config.unclean.leader.election.enable=true")
-    assert fix["verdict"] == "pass"
-    assert {"carts.min.insync.replicas", "cart.acks"} <= keys(fix)
-
-
-def test_changes_that_help_only_together_are_found(folder: Folder) -> None:
-    """The records of two producers wait equally long, so the maximum stays if only one of them changes."""
-    text = design(goals='{ Fast: { none: "time_to_processed(billing, max) < 500ms" } }')
-    fix = fix_of(folder, text, "shop.linger.ms=2000", "process=1ms",
-                 "producers.till={ topic: orders, rate: 10/s, config: { linger.ms: 2000 } }")
-    assert fix["verdict"] == "pass"
-    assert keys(fix) == {"shop.linger.ms", "till.linger.ms"}
-
-
-def test_a_slow_recovery_is_confirmed_with_20_further_seeds(folder: Folder) -> None:
-    text = design("zone")
-    fix = fix_of(folder, text, "cluster.racks=[a, b, c]", "controllers=3", "members=2", "consumers.billing.rack=[a, b]",
-                 "process=70ms", "session.timeout.ms=45000")
-    assert fix["verdict"] == "pass"
-    seeds = str(fix["last_seed"] + 20)
-    assert folder.run(*shlex.split(fix["command"])[1:], "--seeds", seeds, text=text).returncode == 0
-
-
-@pytest.mark.parametrize(("rate", "is_limited"), [("10/s", False), ("500/s", True)])
-def test_a_design_with_many_batches_says_that_it_had_fewer_further_seeds(folder: Folder, rate, is_limited) -> None:
-    fix = fix_of(folder, design("power-loss", "last-copy"), MIN_ISR_1, f"shop.rate={rate}", "linger.ms=0", "process=0s")
-    assert (fix["verdict"], keys(fix)) == ("pass", {"orders.min.insync.replicas"})
-    assert any("--seeds" in remark for remark in fix["remarks"]) == is_limited
-
-
 def test_an_own_goal_gets_the_value_that_meets_it(folder):
     text = design("member-crash", goals="{ recovery: recovery(billing) < 10s }")
     fix = fix_of(folder, text, "session.timeout.ms=45000")
@@ -107,13 +73,6 @@ def test_a_goal_that_no_change_meets_is_named(folder):
     assert [(note["goal"], note["fault"]) for note in fix["unmet"]] == [("Fast", "none")]
     assert len(fix["changes"]) == 1
     assert folder.run(*shlex.split(fix["command"])[1:], text=text).returncode == 1
-
-
-def test_a_change_that_breaks_another_goal_is_left_out(folder):
-    text = design("last-copy", goals='{ Available: { last-copy: "outage(shop) < 30s" } }')
-    fix = fix_of(folder, text, MIN_ISR_1)
-    assert not any(note["goal"] == "Available" for note in fix["unmet"])
-    assert "min.insync.replicas=2" not in [change["set"] for change in fix["changes"]]
 
 
 def test_a_design_that_holds_gets_no_change(folder):

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -18,16 +18,12 @@
 
 namespace kafkasim::sim::causes_test {
 
-Result analyzed(const std::string& scenario) { return *run_recorded(testing::load_text(scenario).at(0), {}); }
+Result analyzed(const std::string& scenario) { return *run_scenario(testing::load_text(scenario).at(0), {}); }
 
 std::optional<Symptom> symptom_about(const Result& result, const std::string& subject, const std::string& client) {
-  if (subject == "worst") return default_symptom(result, "");
-  const ParsedSubject read = read_subject(subject);
-  REQUIRE(read.problem == "");
-  if (read.asked.expectation > 0) return expectation_symptom(result, read.asked.expectation - 1);
-  REQUIRE(read.asked.kind);
-  if (read.asked.wrong_count) return wrong_count_symptom(result, *read.asked.kind, client);
-  return named_symptom(result, *read.asked.kind, read.asked.number, client);
+  if (subject == "worst") return asked_symptom(result, {}, "");
+  const WhySubject read = read_subject(subject).value();
+  return read.expectation > 0 ? expectation_symptom(result, read.expectation - 1) : asked_symptom(result, read, client);
 }
 
 // The head of causes.txt describes the format.
@@ -71,7 +67,7 @@ TEST_CASE("a problem has the right cause and cites the right facts", "[why][anal
   for (const test::Case& row : rows) scenarios.push_back(testing::load_text(row.input).at(0));
   std::vector<std::optional<Result>> results(rows.size());
   OrderedWork pieces;
-  pieces.work = [&](std::size_t i) { results[i] = run_recorded(scenarios[i], {}); };
+  pieces.work = [&](std::size_t i) { results[i] = run_scenario(scenarios[i], {}); };
   pieces.done = [&](std::size_t i) {
     check_case(rows[i], *std::exchange(results[i], std::nullopt));
     return true;
@@ -90,7 +86,7 @@ TEST_CASE("scenarios of other tests and lessons have the causes that they are ab
     const auto scenario =
         std::ranges::find_if(variants, [&](const auto& candidate) { return candidate.variant == variant; });
     REQUIRE(scenario != variants.end());
-    const Result result = *run_recorded(std::make_shared<Scenario>(*scenario), {});
+    const Result result = *run_scenario(std::make_shared<Scenario>(*scenario), {});
     CHECK(std::ranges::any_of(result.findings, [&](const Finding& finding) {
       return id_of(finding.explanation.cause) == cause && name(finding.kind).starts_with(problem) &&
              finding.client == client;
@@ -124,6 +120,10 @@ TEST_CASE("the problem of redeliveries has the count of repeated records that th
 TEST_CASE("every cause has a case", "[analysis]") {
   constexpr Cause kCauses[] = {
 #define KAFKASIM_CAUSE(name, ...) Cause::name,
+#include "sim/advice/symptoms/expectation_symptom.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
+#include "sim/advice/symptoms/symptom_choice.hpp"
+#include "sim/present/advice/answer_json.hpp"
 #include "sim/record/result/causes.inc"
 #undef KAFKASIM_CAUSE
   };
@@ -148,11 +148,16 @@ TEST_CASE("a failed expectation that wants a larger problem than occurred is rec
     const char* expected;
     bool expects_more;
   };
-  const Row rows[] = {{"gap(p) > 20s", true},           {"gap(p) < 2s", false},
-                      {"acked(p) > 5000", false},       {"lost(p) >= 5", true},
-                      {"lost(p) == 5", true},           {"rebalances(g) between 4 and 9", true},
-                      {"unavailable(t-0) < 1s", false}, {"committed_lag(g) > 100000", true},
-                      {"max(committed_lag(g)) > 100000", true},   {"delivered(g) == 5000", false}};
+  const Row rows[] = {{"gap(p) > 20s", true},
+                      {"gap(p) < 2s", false},
+                      {"acked(p) > 5000", false},
+                      {"lost(p) >= 5", true},
+                      {"lost(p) == 5", true},
+                      {"rebalances(g) between 4 and 9", true},
+                      {"unavailable(t-0) < 1s", false},
+                      {"committed_lag(g) > 100000", true},
+                      {"max(committed_lag(g)) > 100000", true},
+                      {"delivered(g) == 5000", false}};
   std::string scenario =
       "name: x\nduration: 20s\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 100/s } }\n"
       "consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } } }\n"
@@ -167,7 +172,7 @@ TEST_CASE("a failed expectation that wants a larger problem than occurred is rec
     CHECK(symptom.expects_more == rows[i].expects_more);
     CHECK(explain(result, symptom).headline.id() == "why.check-failed");
   }
-  const std::optional<Symptom> worst = default_symptom(result, "");
+  const std::optional<Symptom> worst = asked_symptom(result, {}, "");
   REQUIRE(worst);
   CHECK_FALSE(worst->expects_more);
 }

@@ -2,8 +2,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/advice/why/answer.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "tests/support/catch.hpp"
@@ -40,7 +41,8 @@ std::vector<Row> rows() {
        {"acknowledged:1 fault:2 fault:1 not_replicated:2 event:1"}},
       {"a slow link delays the fetches",
        "producers: { p: { topic: t, rate: 20/s, config: { acks: 1 } } }\n"
-       "timeline: [{ at: 2s, degrade: broker 1, to: followers of t-0, latency: 300ms }, { at: 10s, crash: broker 1 }]\n",
+       "timeline: [{ at: 2s, degrade: broker 1, to: followers of t-0, latency: 300ms }, { at: 10s, crash: broker 1 "
+       "}]\n",
        SymptomKind::lost,
        {"acknowledged:1 fault:1 fault:1 not_replicated:2 event:1"}},
       {"a frozen leader appends some records after the election, and never gets the others",
@@ -67,7 +69,7 @@ TEST_CASE("the steps of a history have their machines and are in the order of ti
   for (const Row& row : rows()) {
     INFO(row.title);
     const Result result =
-        *run_recorded(testing::load_text(std::string{"name: x\n"} + kOnePartition + row.scenario).at(0), {});
+        *run_scenario(testing::load_text(std::string{"name: x\n"} + kOnePartition + row.scenario).at(0), {});
     std::vector<std::string> histories;
     for (const Finding& finding : result.findings)
       if (finding.kind == row.kind && (histories.empty() || histories.back() != outline(finding)))
@@ -83,13 +85,13 @@ TEST_CASE("the steps of a history have their machines and are in the order of ti
 }
 
 TEST_CASE("records stay apart if one replica lost some and truncated the others", "[analysis]") {
-  const Result result = *run_recorded(
-      testing::load_text("name: x\nstart: warm\nduration: 60s\n"
-                         "topics: { audit: { partitions: 2, config: { min.insync.replicas: 2 } } }\n"
-                         "producers: { app: { topic: audit, rate: 60/s, key: uniform(100) } }\n"
-                         "timeline: [{ at: 42s, power_loss: all brokers, for: 10s }]\n")
-          .at(0),
-      {});
+  const Result result =
+      *run_scenario(testing::load_text("name: x\nstart: warm\nduration: 60s\n"
+                                       "topics: { audit: { partitions: 2, config: { min.insync.replicas: 2 } } }\n"
+                                       "producers: { app: { topic: audit, rate: 60/s, key: uniform(100) } }\n"
+                                       "timeline: [{ at: 42s, power_loss: all brokers, for: 10s }]\n")
+                        .at(0),
+                    {});
   std::size_t with_truncation = 0;
   for (const Finding& finding : result.findings) {
     const FindingStep *unflushed = finding.explanation.find(StepKind::not_flushed),

@@ -6,7 +6,7 @@
 
 #include "sim/advice/reruns/blame.hpp"
 #include "sim/advice/symptoms/timeline_entries.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -39,7 +39,7 @@ Finding& failover_outage(Result& result) {
 Result run_with(const std::function<void(Finding&)>& edit) {
   RunWatch watch;
   watch.edit_findings = [&](Result& result) { edit(failover_outage(result)); };
-  return *run_recorded(testing::load_text(kScenario).at(0), watch);
+  return *run_scenario(testing::load_text(kScenario).at(0), watch);
 }
 
 Message crash(const char* broker, Duration at) {
@@ -152,7 +152,7 @@ TEST_CASE("a rerun shows that a fault during a wait had no effect on it", "[anal
   const EntryReruns reruns = [&](const std::vector<EntrySet>& removals) {
     std::vector<EntryTrial> trials;
     for (const EntrySet& removal : removals)
-      trials.emplace_back().remaining = outage(*run_recorded(without_entries(*scenario, removal), {}));
+      trials.emplace_back().remaining = outage(*run_scenario(without_entries(*scenario, removal), {}));
     return trials;
   };
   const std::vector<EntryEffect> effects = entry_effects(finding, outage(result), {0, 1}, reruns);

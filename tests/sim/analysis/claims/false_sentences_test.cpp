@@ -16,7 +16,7 @@
 #include "sim/analysis/causes/fact_index.hpp"
 #include "sim/analysis/claims/checker.hpp"
 #include "sim/analysis/claims/clause_rules.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -200,7 +200,7 @@ Tallies plant_in(const std::shared_ptr<const Scenario>& scenario) {
       for (const Finding& finding : *findings) plant_in(run, finding, types.insert(finding.type()).second, tallies);
     plant_in(run, finding_of_facts(run), true, tallies);
   };
-  run_recorded(scenario, watch);
+  run_scenario(scenario, watch);
   return tallies;
 }
 

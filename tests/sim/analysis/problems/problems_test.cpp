@@ -4,9 +4,10 @@
 #include <string>
 #include <vector>
 
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/advice/why/answer.hpp"
 #include "sim/analysis/problems/problem_ranks.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/present/terminal/result_entries.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
@@ -18,7 +19,7 @@ namespace kafkasim::sim::problems_test {
 
 std::vector<Result> results_of(const std::string& scenario) {
   std::vector<Result> results;
-  for (const auto& variant : testing::load_text(scenario)) results.push_back(*run_recorded(variant, {}));
+  for (const auto& variant : testing::load_text(scenario)) results.push_back(*run_scenario(variant, {}));
   return results;
 }
 

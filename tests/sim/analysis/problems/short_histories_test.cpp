@@ -2,7 +2,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -78,7 +78,7 @@ std::vector<Row> rows() {
 TEST_CASE("a short history has the decisive steps, and its parts add up", "[analysis]") {
   for (const Row& row : rows()) {
     INFO(row.title);
-    const Result result = *run_recorded(testing::load_text(std::string{kTopic} + row.scenario).at(0), {});
+    const Result result = *run_scenario(testing::load_text(std::string{kTopic} + row.scenario).at(0), {});
     const Problem* problem = nullptr;
     for (const Problem& listed : result.problems)
       if (problem == nullptr && listed.is_sum && listed.figure == row.figure) problem = &listed;

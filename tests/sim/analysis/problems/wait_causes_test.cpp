@@ -2,7 +2,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/present/terminal/result_entries.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
@@ -18,7 +18,7 @@ std::vector<Result> run_with(const std::string& rest) {
     text += "topics: { t: { assignment: [[1, 2, 3]] } }\n";
   if (!rest.contains("producers:")) text += "producers: { p: { topic: t, rate: 20/s } }\n";
   std::vector<Result> results;
-  for (const auto& variant : testing::load_text(text)) results.push_back(*run_recorded(variant, {}));
+  for (const auto& variant : testing::load_text(text)) results.push_back(*run_scenario(variant, {}));
   return results;
 }
 

@@ -6,7 +6,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/story.hpp"
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
@@ -21,7 +21,7 @@ namespace {
 std::vector<Result> run_story_case(const std::string& yaml) {
   std::vector<Result> results;
   for (const auto& scenario : testing::load_text("name: story\n" + yaml))
-    results.push_back(*run_recorded(scenario, {}));
+    results.push_back(*run_scenario(scenario, {}));
   std::vector<std::vector<StoryLine>*> stories;
   for (Result& result : results) stories.push_back(&result.story);
   merge_variant_stories(stories);

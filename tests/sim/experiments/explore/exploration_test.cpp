@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/experiments/explore/exploration.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/evaluate.hpp"
@@ -190,7 +190,7 @@ TEST_CASE("a crash that makes run list a harm to any client is harmful, and a pa
       CHECK(crash.harmful);
       Loaded loaded = load_scenario("found.yaml", found->scenario_text(CrashScenario{plan.file}, crash));
       REQUIRE(loaded.scenarios.size() == 1);
-      const std::optional<Result> run = run_recorded(std::make_shared<const Scenario>(loaded.scenarios.front()), {});
+      const std::optional<Result> run = run_scenario(std::make_shared<const Scenario>(loaded.scenarios.front()), {});
       CHECK(run->holds());
       CHECK(std::ranges::any_of(run->expectations, [&](const ExpectationResult& line) {
         return line.text == std::string{row.metric} + "(" + row.client + ") == " + std::to_string(count);
@@ -209,7 +209,7 @@ TEST_CASE("an exploration does not depend on the number of threads", "[explore][
 
 TEST_CASE("a pipeline without work has no round to crash in", "[explore]") {
   ExplorePlan plan = plan_for("at-least-once", 1);
-  plan.file.sets = {"pipelines.biller.start=manual"};
+  plan.file.overrides.add(Change::parse("pipelines.biller.start=manual"));
   std::string problem;
   CHECK_FALSE(explore(plan, problem));
   CHECK(problem == say("explore.no-round", {{"worker", "biller"}}));

@@ -3,8 +3,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/strings.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -21,11 +22,12 @@ std::string followed_scenario(const std::string& producer, const std::string& gr
 
 nlohmann::json followed_page(const std::string& yaml) {
   std::string data;
-  RunWatch watch;
-  watch.page = &data;
+  RunDocuments documents;
+  RunWatch watch{.output = &documents};
+  documents.page = &data;
   const auto scenario = testing::load_text(yaml).front();
-  const auto result = run_recorded(scenario, watch);
-  CHECK(result.value().fingerprint == run_recorded(scenario, RunWatch{}).value().fingerprint);
+  const auto result = run_scenario(scenario, watch);
+  CHECK(result.value().fingerprint == run_scenario(scenario, RunWatch{}).value().fingerprint);
   return nlohmann::json::parse(data);
 }
 

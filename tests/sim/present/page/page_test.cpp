@@ -4,8 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/strings.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/present/page/page_file.hpp"
 #include "sim/record/replay/curve.hpp"
 #include "sim/record/replay/json_helpers.hpp"
@@ -19,9 +20,10 @@ using PageJson = nlohmann::json;
 
 PageJson page_of(const std::string& yaml) {
   std::string data;
-  RunWatch watch;
-  watch.page = &data;
-  REQUIRE(run_recorded(testing::load_text(yaml).front(), watch));
+  RunDocuments documents;
+  RunWatch watch{.output = &documents};
+  documents.page = &data;
+  REQUIRE(run_scenario(testing::load_text(yaml).front(), watch));
   return PageJson::parse(data);
 }
 
@@ -249,7 +251,7 @@ TEST_CASE("text from the user is escaped in a report", "[page]") {
 
 TEST_CASE("a report with the engine contains the overrides and data files of its runs", "[page]") {
   PageContents contents{{{"", "{}"}}, {{"x.yaml", "name: x"}}, "run", {}};
-  contents.engine = PageEngine{R"({"version":"1</script>"})", {"seed=3"}, {{"samples.csv", "1ms"}}};
+  contents.engine = PageEngine{R"({"version":"1</script>"})", {{Change::parse("seed=3")}}, {{"samples.csv", "1ms"}}};
   const std::string html = page_html(contents, "x");
   CHECK(html.contains("<script type=\"application/json\" id=\"engine\">{\"version\":\"1\\u003c/script>\"}</script>"));
   CHECK(PageJson::parse(page_document(contents))["live"] ==

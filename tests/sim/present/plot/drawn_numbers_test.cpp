@@ -5,8 +5,9 @@
 #include <map>
 #include <set>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/present/plot/slide.hpp"
 #include "sim/record/result/start_up.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -150,11 +151,12 @@ void check_order(const JsonValue& excerpts, const Result& result) {
 void check_numbers(const std::shared_ptr<const Scenario>& scenario) {
   const testing::Scratch folder;
   std::filesystem::create_directory(folder.path("out"));
-  RunWatch watch;
-  watch.folder = folder.path("out");
-  watch.files = {.trace = false, .page = false};
+  RunDocuments documents;
+  RunWatch watch{.output = &documents};
+  documents.folder = folder.path("out");
+  documents.files = {.trace = false, .page = false};
   watch.story = false;
-  const Result result = run_recorded(scenario, watch).value_or(Result{});
+  const Result result = run_scenario(scenario, watch).value_or(Result{});
   const std::vector<RunData> runs{read_run(folder.path("out"), "")};
   for (const Number& number : kNumbers) {
     const JsonValue clients = runs[0].result[number.section];

@@ -5,8 +5,9 @@
 #include <cmath>
 #include <filesystem>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/plot/plot_table.hpp"
 #include "tests/support/catch.hpp"
@@ -81,10 +82,11 @@ TEST_CASE("the default picture has the lost records, the lag and the latency, un
 TEST_CASE("a burst and an outage between two samples are drawn, and a chosen time is sampled again", "[plot]") {
   const testing::Scratch folder;
   std::filesystem::create_directory(folder.path("out"));
-  RunWatch watch;
-  watch.folder = folder.path("out");
-  watch.files = {.trace = false, .page = false, .from = kStart + 200s, .to = kStart + 204s};
-  run_recorded(testing::load_text(R"(
+  RunDocuments documents;
+  RunWatch watch{.output = &documents};
+  documents.folder = folder.path("out");
+  documents.files = {.trace = false, .page = false, .from = kStart + 200s, .to = kStart + 204s};
+  run_scenario(testing::load_text(R"(
 name: burst
 duration: 10min
 cluster: { brokers: 1, config: { offsets.topic.replication.factor: 1 } }
@@ -134,9 +136,10 @@ TEST_CASE("the curve of a final metric is its running total", "[plot]") {
   auto scenario = std::make_shared<Scenario>(*testing::load_text(kCrash).front());
   scenario->curves = {{"lost", "lost(p)", {}}, {"kept", "acked(p) - lost(p)", {}}};
   std::filesystem::create_directory(folder.path("out"));
-  RunWatch watch;
-  watch.folder = folder.path("out");
-  run_recorded(scenario, watch);
+  RunDocuments documents;
+  RunWatch watch{.output = &documents};
+  documents.folder = folder.path("out");
+  run_scenario(scenario, watch);
   const RunData run = read_run(folder.path("out"), "");
   REQUIRE(highest(run.points(&RunData::curves, "lost []")) > 100);
   for (std::size_t row = 0; row < run.records.rows.size(); ++row) {
@@ -147,7 +150,7 @@ TEST_CASE("the curve of a final metric is its running total", "[plot]") {
 }
 
 TEST_CASE("a pause names the partitions apart that stop only when the restarted member joins", "[plot]") {
-  const Result result = *run_recorded(testing::load_text(R"(
+  const Result result = *run_scenario(testing::load_text(R"(
 name: restart
 duration: 70s
 topics: { t: { partitions: 6 } }

@@ -1,5 +1,5 @@
 // Consumer lag and blocked time in the result document.
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
 #include "tests/support/catch.hpp"
@@ -24,7 +24,7 @@ timeline:
   - { commit: g/1 }
 )")
                             .front();
-  const auto result = run_recorded(scenario, {});
+  const auto result = run_scenario(scenario, {});
   REQUIRE(result->lag.size() == 1);
   CHECK(result->lag.front().second.peak_committed_lag == 4000);
   CHECK(result->lag.front().second.at_end == 2000);
@@ -41,7 +41,7 @@ timeline: [{ at: 15s, crash: coordinator of g, for: 10s }]
 show: [max(committed_lag(g))]
 )")
                             .front();
-  const auto result = run_recorded(scenario, {});
+  const auto result = run_scenario(scenario, {});
   CHECK(result->lag.front().second.peak_committed_lag > 500);
   CHECK(result->lag.front().second.peak_committed_lag == result->shown.front().measured.number);
 }
@@ -75,7 +75,7 @@ topics: { t: { preload: { records: 500, spacing: 10ms } } }
 consumers: { g: { topics: [t], commit: none, config: { auto.offset.reset: earliest } } }
 )")
                             .front();
-  const std::string document = result_document({*run_recorded(scenario, {})});
+  const std::string document = result_document({*run_scenario(scenario, {})});
   CHECK(document.contains(R"("g": {"peak": null, "at_end": null)"));
 }
 
@@ -91,7 +91,7 @@ producers:
 timeline: [{ at: 10s, crash: broker 1 }]
 )")
                             .front();
-  const auto result = run_recorded(scenario, {});
+  const auto result = run_scenario(scenario, {});
   CHECK(Duration{result->records.front().second["blocked"]} > 28s);
 }
 

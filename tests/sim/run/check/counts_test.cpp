@@ -1,5 +1,5 @@
 // Every sent record is in one final class, and the fingerprint notices a changed count.
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/run/metrics/outcome_fingerprint.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -8,7 +8,7 @@ namespace kafkasim::sim::counts_test {
 namespace {
 
 Result result_of(const std::string& text) {
-  const Result result = *run_recorded(testing::load_text("name: n\n" + text).front(), {});
+  const Result result = *run_scenario(testing::load_text("name: n\n" + text).front(), {});
   for (const ExpectationResult& check : result.expectations)
     CHECK((check.holds ? "" : check.text + ": " + check.value) == "");
   return result;

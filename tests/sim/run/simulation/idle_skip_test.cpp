@@ -5,7 +5,7 @@
 #include <sstream>
 #include <string>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -57,7 +57,7 @@ TEST_CASE("skipping idle time changes no outcome", "[idle][soak]") {
       INFO(scenario->variant << ", seed " << seed);
       auto in_full = std::make_shared<Scenario>(*scenario);
       in_full->skip_idle = false;
-      const Result skipping = *run_recorded(scenario, {}), full = *run_recorded(in_full, {});
+      const Result skipping = *run_scenario(scenario, {}), full = *run_scenario(in_full, {});
       CHECK(full.skipped == Duration{});
       CHECK(skipping.skipped > 10min);
       CHECK(skipping.skipped % 1min == Duration{});
@@ -87,8 +87,9 @@ duration: 171h
 cluster: { brokers: 1, zookeeper: 1 }
 topics: { t: {} }
 producers: { p: { topic: t, rate: 1/s, count: 5 } }
-)").front();
-  CHECK(run_recorded(scenario, {})->total["removed"] == 5);
+)")
+                            .front();
+  CHECK(run_scenario(scenario, {})->total["removed"] == 5);
 }
 
 TEST_CASE("a run skips nothing if its outcome can depend on the skipped work", "[idle][soak]") {

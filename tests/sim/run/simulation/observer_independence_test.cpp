@@ -6,7 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "tests/support/added_expectations.hpp"
@@ -117,19 +118,19 @@ timeline: [{ at: 1005ms, expect: sent(p) == 101 }]
 
 TEST_CASE("neither logging nor result files change a run", "[asking][soak]") {
   const auto scenario = load("durability/acks-and-a-leader-crash.yaml").front();
-  const std::string plain = run_recorded(scenario, {})->fingerprint;
+  const std::string plain = run_scenario(scenario, {})->fingerprint;
   const std::filesystem::path folder = std::filesystem::temp_directory_path() / "kafkasim-asking-test";
   std::filesystem::remove_all(folder);
   std::filesystem::create_directories(folder);
   for (const char* level : {"off", "error", "info", "trace"}) {
     std::ostringstream log;
-    RunWatch watch{.folder = {}, .log = &log, .log_level = level, .observer = nullptr, .causes = {}, .go_on = {}};
-    CHECK(run_recorded(scenario, watch)->fingerprint == plain);
+    RunWatch watch{.log = &log, .log_level = level};
+    CHECK(run_scenario(scenario, watch)->fingerprint == plain);
   }
-  RunWatch files;
-  files.folder = folder;
-  files.files.trace = true;
-  CHECK(run_recorded(scenario, files)->fingerprint == plain);
+  RunDocuments documents;
+  documents.folder = folder;
+  documents.files.trace = true;
+  CHECK(run_scenario(scenario, {.output = &documents})->fingerprint == plain);
   std::filesystem::remove_all(folder);
 }
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/present/files/stored_figures.hpp"
@@ -31,7 +31,7 @@ Result run(const std::string& text, std::uint64_t seed = 1) {
   const std::string start = !text.contains("start: cold") ? "start: warm\n" : "";
   RunWatch watch;
   watch.story = false;
-  return *run_recorded(testing::load_text(head + start + text, seed).front(), watch);
+  return *run_scenario(testing::load_text(head + start + text, seed).front(), watch);
 }
 
 std::optional<Duration> time_of(const std::vector<FigureValue>& values, Figure figure, const std::string& client) {
@@ -116,10 +116,10 @@ TEST_CASE("the peak age is the longest wait of a record", "[recovery]") {
 TEST_CASE("the age of a record behind a blocked send() counts from its due time", "[recovery]") {
   // The link carries half of the traffic for 8 s, so the last of its records was due 4 s before. The buffer holds the
   // records of 1 s, which need 2 s on that link.
-  const Result result = run(
-      "duration: 15s\n" + kGroup +
-      "producers: { p: { topic: t, rate: 100/s, value.size: 20KB, config: { buffer.memory: 2000000 } } }\n"
-      "timeline: [{ at: 1s, degrade: p, bandwidth: 1MB/s, for: 8s }]");
+  const Result result =
+      run("duration: 15s\n" + kGroup +
+          "producers: { p: { topic: t, rate: 100/s, value.size: 20KB, config: { buffer.memory: 2000000 } } }\n"
+          "timeline: [{ at: 1s, degrade: p, bandwidth: 1MB/s, for: 8s }]");
   CHECK(is_near(time_of(result, Figure::peak_age, "p"), 4s));
   CHECK(is_near(time_of(result, Figure::peak_age, "g"), 4s));
   CHECK(is_near(time_of(result, Figure::overdue, "p"), 3s));
@@ -135,8 +135,7 @@ TEST_CASE("the end of the traffic never shortens a recovery", "[recovery]") {
       {"the age is still below the limit", "g", "duration: 6s\n" + kClients + kSlowdown},
       {"the fault has not ended", "p",
        "duration: 30s\n" + kClients + "timeline: [{ at: 5s, crash: leader of t-0, for: 60s }]"},
-      {"the fault has just begun", "p",
-       "duration: 5.5s\n" + kClients + "timeline: [{ at: 5s, crash: leader of t-0 }]"},
+      {"the fault has just begun", "p", "duration: 5.5s\n" + kClients + "timeline: [{ at: 5s, crash: leader of t-0 }]"},
       {"the age rises slowly", "g", "duration: 20s\n" + kClients + "timeline: [{ at: 5s, slow: g, process: 10.5ms }]"},
       {"the producer stops", "g",
        "duration: 40s\nproducers: { p: { topic: t, rate: 100/s, stop: 16s } }\n" + kGroup + kSlowdown},
@@ -200,14 +199,18 @@ TEST_CASE("a time that the end of the traffic cuts off has a warning", "[recover
     const char *duration, *line;
     bool warns;
   } cases[] = {
-      {"17s", "total(lag(g) > 100)", true},         {"25s", "total(lag(g) > 100)", false},
-      {"17s", "longest(committed_time_lag(g) > 2s)", true},       {"17s", "total(lag(g) > 100) before 10s", false},
-      {"17s", "elapsed(f.end, lag(g) < 10)", true}, {"25s", "elapsed(f.end, lag(g) < 10)", false},
+      {"17s", "total(lag(g) > 100)", true},
+      {"25s", "total(lag(g) > 100)", false},
+      {"17s", "longest(committed_time_lag(g) > 2s)", true},
+      {"17s", "total(lag(g) > 100) before 10s", false},
+      {"17s", "elapsed(f.end, lag(g) < 10)", true},
+      {"25s", "elapsed(f.end, lag(g) < 10)", false},
   };
   for (const auto& row : cases) {
     INFO(row.line << " in " << row.duration);
-    const Result result = run(kClients + "timeline: [{ id: f, at: 5s, slow: g, process: 20ms, for: 10s }]\nduration: " +
-                              row.duration + "\nshow:\n  - " + row.line + "\n");
+    const Result result =
+        run(kClients + "timeline: [{ id: f, at: 5s, slow: g, process: 20ms, for: 10s }]\nduration: " + row.duration +
+            "\nshow:\n  - " + row.line + "\n");
     CHECK(std::ranges::any_of(result.warnings, [](const RunWarning& warning) {
             return warning.problem.id() == "warning.cut-off-time";
           }) == row.warns);

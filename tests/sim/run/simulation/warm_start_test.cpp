@@ -4,7 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
+#include "sim/present/documents/run_documents.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/metrics/metric_table.hpp"
@@ -59,7 +60,7 @@ struct FirstRequests final : EventObserver {
 TEST_CASE("a healthy warm run has no finding and no event", "[warm]") {
   for (const auto& scenario : healthy_scenarios()) {
     INFO(scenario->variant);
-    const Result result = run_recorded(scenario, {}).value();
+    const Result result = run_scenario(scenario, {}).value();
     // A finding without a weight is not reported. It answers `why` about a normal latency or lag.
     for (const Finding& finding : result.findings) CHECK(finding.weight == 0);
     CHECK(result.story.empty());
@@ -97,9 +98,10 @@ TEST_CASE("the seed varies the phases of heartbeats and commits in a warm run", 
 
 TEST_CASE("the report and the command state know the owners at time 0 of a warm run", "[warm]") {
   std::string page;
-  RunWatch watch;
-  watch.page = &page;
-  run_recorded(testing::load_text(kGroup).front(), watch);
+  RunDocuments documents;
+  RunWatch watch{.output = &documents};
+  documents.page = &page;
+  run_scenario(testing::load_text(kGroup).front(), watch);
   CHECK(page.contains(R"("owners":[[0,"g/1",["t-0"]],[0,"g/2",["t-1"]]])"));
   const testing::Scratch scratch;
   const std::string state = testing::run_cli({"state", scratch.write(kGroup, "s.yaml"), "--at", "0s", "--json"}).out;

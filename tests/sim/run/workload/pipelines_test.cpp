@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
@@ -101,7 +101,7 @@ TEST_CASE("the effect of a crash depends on whether a pipeline writes output or 
 TEST_CASE("the result names the affected inputs and the fault of the process that had them", "[workload][pipelines]") {
   const auto harmed_by = [](const std::string& delivery, const std::string& when) {
     const auto scenario = testing::load_text(pipeline("delivery: " + delivery, crash_when(when))).at(0);
-    const std::optional<Result> result = run_recorded(scenario, {});
+    const std::optional<Result> result = run_scenario(scenario, {});
     REQUIRE(result.has_value());
     return result->effects.at(0).second.affected;
   };

@@ -281,7 +281,7 @@ TEST_CASE("a broken invariant is exit code 3, with seed, simulated time and repl
   RunOptions options;
   options.files = {file.string()};
   options.seed = 7;
-  options.sets = {"producers.p.rate=200/s"};
+  options.overrides.add(Change::parse("producers.p.rate=200/s"));
   options.observer = &saboteur;
   CHECK(run_command(options, {out, err}) == exit_code::broken);
   CHECK(saboteur.done);

@@ -30,8 +30,8 @@ std::string text() {
   return all.substr(0, all.rfind("  - [plain")) + "  - large: [lost(p) == 0, sent(p) > 0]\n  - acked(p) > 0\n";
 }
 
-Loaded load(std::vector<std::string> sets = {}, std::optional<std::uint64_t> seed = std::nullopt) {
-  return load_scenario("x.yaml", text(), {std::move(sets), seed});
+Loaded load(const std::vector<std::string>& sets = {}, std::optional<std::uint64_t> seed = std::nullopt) {
+  return load_scenario("x.yaml", text(), {{parse_changes(sets)}, seed});
 }
 
 std::string said(const std::string& set) { return render(load({set}).diagnostics, false); }

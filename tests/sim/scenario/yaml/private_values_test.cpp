@@ -52,13 +52,13 @@ TEST_CASE("no message shows the value of a setting that is not modelled", "[scen
     INFO(messages);
     CHECK(!messages.contains("hunter2"));
   }
-  const Loaded set =
-      load_scenario("x.yaml", top + "      acks: all\n", {{"producers.p.config.ssl.key.password=hunter2"}, {}});
+  const Loaded set = load_scenario("x.yaml", top + "      acks: all\n",
+                                   {{parse_changes({"producers.p.config.ssl.key.password=hunter2"})}});
   CHECK(render(set.diagnostics, false).find("--set producers.p.config.ssl.key.password: warning") == 0);
 }
 
 TEST_CASE("a saved scenario equals the file, except that private values are removed", "[scenario]") {
-  std::vector<std::string> sets;
+  Overrides sets;
   const std::string plain = "# a comment\nname: x\ntopics: { t: {} }\n";
   CHECK(files_to_save("some/x.yaml", plain, sets).front().text == plain);
 
@@ -67,8 +67,8 @@ TEST_CASE("a saved scenario equals the file, except that private values are remo
       "producers:\n  p: { topic: t, rate: 100/s, config: { acks: all, ssl.key.password: hunter2 } }\n"
       "consumers:\n  g: { topics: [t], process: empirical(/data/a.csv), process.poll: empirical(b/c.csv) }\n"
       "expect:\n  - lost(p) == 0\nabout: |\n  two\n  lines\n";
-  sets = {"producers.p.config.ssl.key.password=hunter2", "producers.p.config={ssl.key.password: hunter2, acks: 1}",
-          "duration=3s"};
+  sets.changes = parse_changes({"producers.p.config.ssl.key.password=hunter2",
+                                "producers.p.config={ssl.key.password: hunter2, acks: 1}", "duration=3s"});
   const std::vector<SavedFile> files = files_to_save("some/x.yaml", full, sets);
   REQUIRE(files.size() == 3);
   CHECK(files[0].name == "x.yaml");
@@ -78,7 +78,8 @@ TEST_CASE("a saved scenario equals the file, except that private values are remo
   CHECK(files[1].copy_of == "/data/a.csv");
   CHECK(files[2].name == "b/c.csv");
   CHECK(files[2].copy_of == "some/b/c.csv");
-  CHECK(sets == std::vector<std::string>{"producers.p.config={ssl.key.password: ~, acks: 1}", "duration=3s"});
+  CHECK(change_texts(sets.changes) ==
+        std::vector<std::string>{"producers.p.config={ssl.key.password: ~, acks: 1}", "duration=3s"});
 
   // The saved file has the same meaning: its texts are unchanged, and parsing and writing it again changes nothing.
   Diagnostics none;

@@ -1,7 +1,7 @@
 // A real application that sends one request at a time to broker 1.
 #pragma once
 
-#include "sim/api/recorded_run.hpp"
+#include "sim/api/run.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -98,7 +98,7 @@ class Script {
   void disconnect(std::size_t slot) { client.disconnect(connections_[slot]); }
 
   Result verdict() {
-    Result result = *run_recorded(client.finish(), {});
+    Result result = *run_scenario(client.finish(), {});
     CHECK(result.events_fingerprint == client.simulation().fingerprint().hex());
     return result;
   }

@@ -1,0 +1,48 @@
+// The sections of the table of fixes, and the changes that several rows share.
+#pragma once
+
+#include <span>
+
+#include "sim/advice/fixes/fix.hpp"
+#include "sim/advice/fixes/table/conditions.hpp"
+#include "sim/advice/fixes/table/owners.hpp"
+#include "sim/advice/fixes/table/values.hpp"
+
+namespace kafkasim::sim::fixes {
+
+// The fixes for one cause are tried in the order of these sections, and of the rows in each.
+std::span<const Fix> replication_fixes();
+std::span<const Fix> producer_fixes();
+std::span<const Fix> consumer_fixes();
+std::span<const Fix> outage_fixes();
+std::span<const Fix> rebalance_fixes();
+std::span<const Fix> throughput_fixes();
+
+// A session timeout needs a heartbeat interval that fits it.
+inline constexpr FixChange kUsualHeartbeat =
+    lower(of::group, "config.heartbeat.interval.ms", "3000").only_if(when::uses_classic_protocol);
+inline constexpr FixChange kShortHeartbeat =
+    lower(of::group, "config.heartbeat.interval.ms", "2000").only_if(when::uses_classic_protocol);
+inline constexpr FixChange kFastBrokerHeartbeat = lower(of::cluster, "config.broker.heartbeat.interval.ms", "500");
+
+inline constexpr FixChange kUsualDelivery = raise(of::producer, "config.delivery.timeout.ms", "120000");
+inline constexpr FixChange kCompression =
+    set(of::producer, "config.compression.type", "zstd").only_if(when::is_uncompressed);
+
+inline constexpr FixChange kOneMoreReplica = set(of::topic, "replication.factor", to::one_more_replica)
+                                                 .only_if(when::can_add_one_replica, when::has_no_explicit_assignment);
+inline constexpr FixChange kOneMoreAssignedReplica =
+    set(of::topic, "assignment", to::one_more_assigned_replica)
+        .only_if(when::can_add_one_replica, when::has_explicit_assignment);
+inline constexpr FixChange kOneMoreBroker = set(of::cluster, "brokers", to::one_more_broker)
+                                                .only_if(when::can_add_one_replica, when::has_replica_on_each_broker);
+
+inline constexpr FixChange kThrottle =
+    set(of::new_throttle_entry, "", to::follower_throttle).only_if(when::has_traffic_to_throttle);
+inline constexpr FixChange kThrottledReplicas =
+    set(of::topic, "config.follower.replication.throttled.replicas", "\"*\"");
+
+inline constexpr const char* kWithRetryTopic =
+    "{ then: retry_topics, retry_topics: [{ topic: retries, delay: 5s }], dead_letter: dlt }";
+
+}  // namespace kafkasim::sim::fixes

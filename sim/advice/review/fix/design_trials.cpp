@@ -1,0 +1,114 @@
+#include "sim/advice/review/fix/design_trials.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "sim/scenario/reader/short_keys.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+Shortfall shortfall_of(const ReviewedRun& run, const Design& design, std::size_t index) {
+  constexpr std::int64_t kLongest = Duration{1h}.count();  // it stands for "not recovered"
+  const ReviewGoal& goal = design.goals[index];
+  Shortfall shortfall;
+  for (const FailedCondition& failure : run.outcome.failures) {
+    if (failure.goal != index) continue;
+    ++shortfall.count;
+    shortfall.amount += std::clamp<std::int64_t>(failure.excess, 0, kLongest);
+  }
+  for (const ReviewedHarm& harm : run.harms) {
+    if (goal.kind >= ReviewGoal::Kind::recovery || goal.harm() != harm.kind) continue;
+    ++shortfall.count;
+    shortfall.amount += harm.value.amount;
+  }
+  if (!goal.is_about_recovery()) return shortfall;
+  const bool fails = shortfall.count > 0;
+  for (const FigureValue& value : run.outcome.figures) {
+    if (value.figure != Figure::recovery) continue;
+    if (fails && Duration{value.amount} > kRecoveryGoal) ++shortfall.count;
+    shortfall.amount += std::min(value.amount, kLongest);
+  }
+  return shortfall;
+}
+
+// Returns nothing if the scenario or its key `review` is invalid.
+std::optional<Review> load_design(ReviewSource source, const std::string& variant) {
+  for (Scenario& scenario :
+       load_scenario(source.file, source.text, {source.overrides, std::nullopt, {variant}}).scenarios)
+    if (scenario.variant == variant) source.variants.push_back(std::make_shared<const Scenario>(std::move(scenario)));
+  if (source.variants.empty()) return std::nullopt;
+  Diagnostics ignored;
+  return prepare_review(std::move(source), ignored);
+}
+
+}  // namespace
+
+FixRunner simulating_runner(const JudgeHost& host) {
+  return {[&host](const std::vector<WantedRun>& wanted) { run_wanted(wanted, host); },
+          [&host](const WantedRun& failed, std::size_t goal) { return fix_candidates(failed, goal, host); }};
+}
+
+ChangeList all_but(ChangeList changes, const Change& removed) {
+  std::erase(changes, removed);
+  return changes;
+}
+
+Review* DesignTrials::review_of(const ChangeList& changes) {
+  if (changes.empty()) return &original_;
+  const auto [known, is_new] = reviews_.try_emplace(changes);
+  std::optional<Review>& review = known->second;
+  if (is_new)
+    review = load_design({original_.source.file, original_.source.text, overrides_with(changes), {}},
+                         design().scenario->variant);
+  if (!review) return nullptr;
+  INVARIANT(review->designs.front().rows.size() == design().faults.size(), "a change keeps the faults");
+  review->is_trial = true;
+  return &*review;
+}
+
+bool DesignTrials::replaces(const Change& change, const Change& earlier) const {
+  return !change.value().is_map() && full_path(design().tree, earlier.path().text()) == change.path().text();
+}
+
+Overrides DesignTrials::overrides_with(const ChangeList& changes) const {
+  Overrides overrides = original_.source.overrides;
+  for (const Change& change : changes)
+    std::erase_if(overrides.changes, [&](const Change& own) { return replaces(change, own); });
+  for (const Change& change : changes) overrides.add(with_shortest_key(design().tree, change));
+  return overrides;
+}
+
+void DesignTrials::run(const std::vector<ChangeList>& designs, const std::vector<RunId>& ids) {
+  std::vector<WantedRun> wanted;
+  for (const ChangeList& changes : designs)
+    if (Review* review = review_of(changes))
+      for (const RunId id : ids) wanted.push_back({.review = review, .id = id});
+  runner_.run(wanted);
+}
+
+std::size_t DesignTrials::run_count() const {
+  std::size_t runs = 0;
+  for (const auto& [changes, review] : reviews_) runs += review ? review->designs.front().runs.size() : 0;
+  return runs;
+}
+
+const ReviewedRun& DesignTrials::result(const ChangeList& changes, RunId id) {
+  return review_of(changes)->designs.front().runs.at(id);
+}
+
+Shortfall DesignTrials::shortfall(const ChangeList& changes, RunId id, std::size_t goal) {
+  const ReviewedRun& run = result(changes, id);
+  const ReviewRow& row = original().rows[id.fault];
+  const bool was_tested = row.not_applicable.empty() && row.untested().empty();
+  const bool is_no_test =
+      (!run.plan.untested.empty() || !run.plan.not_applicable.empty()) && run.outcome.failures.empty();
+  return was_tested && is_no_test ? Shortfall{1, INT64_MAX} : shortfall_of(run, design(), goal);
+}
+
+FixCandidates DesignTrials::candidates(const ChangeList& changes, RunId id, std::size_t goal) {
+  return runner_.candidates({.review = review_of(changes), .id = id}, goal);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,18 @@
+// Explains a failed `gets` check, which states the result of an admin request.
+#pragma once
+
+#include <vector>
+
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+
+/// The key event of the admin request whose rejection failed this `gets` check. Null for other checks and for timeouts.
+const StoryLine* rejected_request(const Result& result, const ExpectationResult& expected);
+/// Why the request of that key event was rejected. Empty if only the error code is known.
+std::vector<Message> rejection_reasons(const Result& result, const StoryLine& request);
+
+/// Whether the request of this check timed out in the longest time without a controller.
+bool timed_out_without_controller(const Result& result, const ExpectationResult& expected);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,30 @@
+// Selects the finding of a run that explains a symptom.
+#pragma once
+
+#include <cstdint>
+
+#include "sim/advice/symptoms/symptom.hpp"
+
+namespace kafkasim::sim {
+
+/// The finding that explains most of a symptom.
+struct Selection {
+  const Finding* finding = nullptr;  // points into Result::findings; null if there is none
+  std::int64_t share = 0;            // the affected records that have the finding's cause
+  std::int64_t total_affected = 0;   // those with any cause
+};
+Selection select(const Result& result, const Symptom& symptom);
+
+/// The same for the largest part of a listed problem.
+Selection largest_part(const Result& result, const Problem& problem);
+
+/// The amount that the headline states for the symptom in this run: a count, or a time in nanoseconds.
+std::int64_t amount(const Result& result, const Symptom& symptom);
+
+/// Whether the finding that explains the symptom belongs to the start-up of a group.
+bool is_start_up_effect(const Result& result, const Symptom& symptom);
+
+/// Whether the analysis has made this finding for the metric of the symptom's expectation.
+bool is_made_for(const Finding& finding, const Symptom& symptom);
+
+}  // namespace kafkasim::sim
