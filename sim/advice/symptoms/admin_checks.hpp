@@ -1,4 +1,5 @@
-// Explains a failed `gets` check, which states the result of an admin request.
+// Explains a failed `gets` check, which states the result of an admin request. A key event is a line of
+// Result::story.
 #pragma once
 
 #include <vector>
@@ -9,7 +10,7 @@ namespace kafkasim::sim {
 
 /// The key event of the admin request whose rejection failed this `gets` check. Null for other checks and for timeouts.
 const StoryLine* rejected_request(const Result& result, const ExpectationResult& expected);
-/// Why the request of that key event was rejected. Empty if only the error code is known.
+/// Why a request was rejected. `request` comes from rejected_request(). Empty if only the error code is known.
 std::vector<Message> rejection_reasons(const Result& result, const StoryLine& request);
 
 /// Whether the request of this check timed out in the longest time without a controller.

@@ -7,39 +7,45 @@
 namespace kafkasim::sim {
 namespace {
 
-// The two figures of which a GroupWait is the longer one.
+// A GroupWait is the longer one of these two figures. Both leave out the start-up of the group.
 struct WaitFigures {
-  FigureValue record, gap;
-  Duration printed_gap{};  // as in the table of `run`, even if it belongs to the start-up
+  FigureValue time_to_processed;
+  FigureValue gap;
+  Duration printed_gap{};  // the gap as the summary prints it, even if it belongs to the start-up
 
-  const FigureValue& longer() const { return gap.amount > record.amount ? gap : record; }
+  bool gap_is_longer() const { return gap.amount > time_to_processed.amount; }
+  const FigureValue& longer() const { return gap_is_longer() ? gap : time_to_processed; }
 };
 
 WaitFigures wait_figures(const Result& result, const std::string& group) {
-  WaitFigures figures{{Figure::max_time_to_processed, ClientRole::group, group},
-                      {Figure::delivery_gap, ClientRole::group, group}};
+  WaitFigures figures{
+      .time_to_processed = {.figure = Figure::max_time_to_processed, .role = ClientRole::group, .client = group},
+      .gap = {.figure = Figure::delivery_gap, .role = ClientRole::group, .client = group}};
   const DeliveryFigures* delivery = find_figures(result.delivery, group);
-  const StartUpFigures* later = find_figures(result.start_ups, group);
-  if (delivery == nullptr || later == nullptr) return figures;
-  if (delivery->share) figures.record.role = figures.gap.role = ClientRole::share_group;
+  const StartUpFigures* without_start_up = find_figures(result.start_ups, group);
+  if (delivery == nullptr || without_start_up == nullptr) return figures;
+  if (delivery->share) figures.time_to_processed.role = figures.gap.role = ClientRole::share_group;
   figures.printed_gap = delivery->waited;
   if (!is_start_up_wait(result, group, delivery->waited)) figures.gap.amount = delivery->waited.count();
-  figures.record.amount = later->time_to_processed.max.count();
+  figures.time_to_processed.amount = without_start_up->time_to_processed.max.count();
   return figures;
 }
 
-// `original` is the group that consumes these records without the change.
-GroupWait group_wait(const Result& before, const std::string& original, const Result& after, const std::string& group) {
-  const WaitFigures from = wait_figures(before, original), to = wait_figures(after, group);
-  const FigureValue& figure = to.longer();
-  return {group,
-          Duration{from.longer().amount},
-          Duration{figure.amount},
-          {figure, &figure == &to.gap ? from.printed_gap.count() : from.record.amount}};
+// `original_group` consumes the records without the change, and `group` consumes them with the change.
+GroupWait group_wait(const Result& before, const std::string& original_group, const Result& after,
+                     const std::string& group) {
+  const WaitFigures original = wait_figures(before, original_group);
+  const WaitFigures changed = wait_figures(after, group);
+  const std::int64_t same_figure_before =
+      changed.gap_is_longer() ? original.printed_gap.count() : original.time_to_processed.amount;
+  return {.group = group,
+          .before = Duration{original.longer().amount},
+          .after = Duration{changed.longer().amount},
+          .figure = {.after = changed.longer(), .before = same_figure_before}};
 }
 
-// The longest write outage of the producers whose records did not all reach the log. No figure of a group shows that
-// it has waited for those records.
+// The longest write outage of the producers whose records did not all reach the log. A group has waited for those
+// records too, but none of the group's figures shows that wait.
 Duration wait_for_unwritten_records(const Result& result) {
   Duration longest{};
   for (const auto& [name, records] : result.records)
@@ -47,6 +53,7 @@ Duration wait_for_unwritten_records(const Result& result) {
   return longest;
 }
 
+// The wait of the group, if the change lengthens it by more than `percent` and by more than the noise between runs.
 std::optional<GroupWait> wait_grown_by(const Result& before, const Result& after, const std::string& group,
                                        int percent) {
   constexpr Duration kNoise = 250ms;
@@ -59,13 +66,16 @@ std::optional<GroupWait> wait_grown_by(const Result& before, const Result& after
 }  // namespace
 
 std::optional<GroupWait> longer_wait_of(const Result& before, const Result& after, const std::string& group) {
-  return wait_grown_by(before, after, group, 10);
+  constexpr int kToleratedPercent = 10;
+  return wait_grown_by(before, after, group, kToleratedPercent);
 }
 
 std::optional<GroupWait> longer_wait(const Result& before, const Result& after, const std::string& client) {
-  if (find_figures(before.delivery, client) != nullptr) return longer_wait_of(before, after, client);
+  constexpr int kToleratedPercent = 25;
+  const bool is_group = find_figures(before.delivery, client) != nullptr;
+  if (is_group) return longer_wait_of(before, after, client);
   for (const auto& [group, figures] : before.delivery)
-    if (std::optional<GroupWait> wait = wait_grown_by(before, after, group, 25)) return wait;
+    if (std::optional<GroupWait> wait = wait_grown_by(before, after, group, kToleratedPercent)) return wait;
   return std::nullopt;
 }
 
@@ -76,7 +86,9 @@ std::optional<GroupWait> remaining_wait(const Result& before, const Result& afte
     const bool is_new = find_figures(before.delivery, group) == nullptr;
     if (is_group && group != client && !is_new) continue;
     const GroupWait wait = group_wait(before, is_new ? client : group, after, group);
-    if (2 * wait.before >= harm && 2 * wait.after >= wait.before) return wait;
+    const bool was_at_least_half_of_harm = 2 * wait.before >= harm;
+    const bool at_least_half_remains = 2 * wait.after >= wait.before;
+    if (was_at_least_half_of_harm && at_least_half_remains) return wait;
   }
   return std::nullopt;
 }

@@ -15,7 +15,7 @@ namespace kafkasim::sim {
 struct GroupWait {
   std::string group;
   Duration before{}, after{};
-  FigureChange figure{};  // the one that gives `after`
+  FigureChange figure{};  // the figure that gives `after`, with its value in both runs
 };
 
 /// The wait of this group, if the change makes it longer by more than a tenth and 250 ms.
@@ -25,8 +25,10 @@ std::optional<GroupWait> longer_wait_of(const Result& before, const Result& afte
 /// group counts that grows by more than a quarter.
 std::optional<GroupWait> longer_wait(const Result& before, const Result& after, const std::string& client);
 
-/// The wait of a group that was at least half as long as the `harm` of `client`, and that the change does not halve. If
-/// `client` is a group, only its own wait counts, and that of a group to which the change moves some of its topics.
+/// A long wait of a group that remains with the change. `harm` is the wait of `client` that the change should remove.
+/// A group's wait counts if it was at least half of `harm`, and at least half of it remains: with a harm of 10 s, a
+/// wait that falls from 6 s to 4 s counts. If `client` is a group, only that group and groups that the change adds
+/// count.
 std::optional<GroupWait> remaining_wait(const Result& before, const Result& after, const std::string& client,
                                         Duration harm);
 

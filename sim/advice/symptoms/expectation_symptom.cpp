@@ -1,3 +1,8 @@
+// A failed expectation such as `max(lag(billing)) < 100` becomes a symptom in four steps:
+// 1. Find the first metric on the left side that measures a problem (`lag`), and its client (`billing`).
+// 2. Decide whether the value is too high or too low. Each direction has its own list of kinds of symptom.
+// 3. Choose the first kind of that list that has a finding in the run.
+// 4. For a lag or a latency, choose the scope that the expectation measures, such as the maximum or the p99.
 #include "sim/advice/symptoms/expectation_symptom.hpp"
 
 #include <algorithm>
@@ -13,52 +18,60 @@
 namespace kafkasim::sim {
 namespace {
 
-// The first metric of an expression that measures a symptom, and whether it is inside max().
-struct MeasuredSymptom {
+// The call of a metric that measures a problem.
+struct ProblemMetricCall {
   const Expression* metric = nullptr;
-  const MetricProblems* kinds = nullptr;
-  bool maximum = false;
+  const MetricProblems* problems = nullptr;
+  bool is_inside_max = false;
 };
 
-MeasuredSymptom find_metric(const Expression& expression) {
+// The first such call in the expression, in the order of the text.
+std::optional<ProblemMetricCall> find_metric(const Expression& expression) {
   if (expression.kind == Expression::Kind::name) {
-    std::vector<std::string_view> words;
+    std::vector<std::string_view> first_words;
     for (const Argument& argument : expression.arguments)
-      if (!argument.words.empty()) words.emplace_back(argument.words.front());
-    if (const MetricProblems* row = problems_of_metric(expression.text, words)) return {&expression, row};
+      if (!argument.words.empty()) first_words.emplace_back(argument.words.front());
+    if (const MetricProblems* problems = problems_of_metric(expression.text, first_words))
+      return ProblemMetricCall{.metric = &expression, .problems = problems};
   }
   for (const Expression& child : expression.children)
-    if (MeasuredSymptom found = find_metric(child); found.metric != nullptr) {
-      found.maximum = found.maximum || expression.text == "max";
-      return found;
+    if (std::optional<ProblemMetricCall> call = find_metric(child)) {
+      if (expression.text == "max") call->is_inside_max = true;
+      return call;
     }
-  return {};
+  return std::nullopt;
 }
 
-// The client that the metric's first argument names. A metric of the mirror has none, and its row gives the name.
-std::string measured_client(const Result& result, const MeasuredSymptom& measured) {
-  std::string client{measured.kinds->client};
-  const std::vector<Argument>& arguments = measured.metric->arguments;
+// The client that the metric's first argument names. For a metric of the mirror, MetricProblems has the client.
+std::string measured_client(const Result& result, const ProblemMetricCall& call) {
+  std::string client{call.problems->client};
+  const std::vector<Argument>& arguments = call.metric->arguments;
   if (arguments.empty() || arguments.front().words.empty()) return client;
   for (const std::string& known : clients_of(result))
     if (matches_client(arguments.front().words.front(), known)) client = known;
   return client;
 }
 
-// Whether a finding of these kinds has changed a count of the client. A lost or failed record changes it for all.
+// A lost or failed record is missing for all clients, and not only for its producer.
+bool is_missing_for_all_clients(SymptomKind kind) { return kind == SymptomKind::lost || kind == SymptomKind::failed; }
+
+// Whether the finding changes a number of records. A delay does so only if it leaves a lag at the end of the run.
+bool changes_number_of_records(const Finding& finding) {
+  if (is_wrong_count(finding.kind, finding.scope)) return false;  // it is about the values in a state store
+  if (severity_of(finding.kind) != SymptomSeverity::delay) return true;
+  return finding.kind == SymptomKind::lag && finding.scope == Finding::Scope::end_of_run;
+}
+
+// Whether a finding of these kinds has changed a number of records that the client sees.
 bool changes_a_count(const Result& result, const std::vector<SymptomKind>& kinds, const std::string& client) {
   return std::ranges::any_of(result.findings, [&](const Finding& finding) {
-    const bool counts = severity_of(finding.kind) != SymptomSeverity::delay ||
-                        (finding.kind == SymptomKind::lag && finding.scope == Finding::Scope::end_of_run);
-    return counts && !is_wrong_count(finding.kind, finding.scope) &&
-           (matches_client(finding.client, client) || finding.kind == SymptomKind::lost ||
-            finding.kind == SymptomKind::failed) &&
-           std::ranges::contains(kinds, finding.kind);
+    const bool affects_client = matches_client(finding.client, client) || is_missing_for_all_clients(finding.kind);
+    return affects_client && changes_number_of_records(finding) && std::ranges::contains(kinds, finding.kind);
   });
 }
 
 // Whether the measured value is below the expected one. Returns nothing if the run does not tell.
-std::optional<bool> is_too_low(const Result& result, const ExpectationResult& expected, const MetricProblems& kinds,
+std::optional<bool> is_too_low(const Result& result, const ExpectationResult& expected, const MetricProblems& problems,
                                const std::string& client) {
   const Comparison& comparison = expected.measured_condition->comparison;
   if (comparison.op == Operator::greater || comparison.op == Operator::greater_equal) return true;
@@ -67,25 +80,26 @@ std::optional<bool> is_too_low(const Result& result, const ExpectationResult& ex
     return expected.measured.number < comparison.right.value.number;
   if (comparison.op == Operator::between) return false;
   // The right side is another metric, whose value is not recorded. The findings decide, if they all point one way.
-  const bool may_be_low = changes_a_count(result, kinds.too_low, client);
-  if (may_be_low && changes_a_count(result, kinds.too_high, client)) return std::nullopt;
+  const bool may_be_low = changes_a_count(result, problems.too_low, client);
+  if (may_be_low && changes_a_count(result, problems.too_high, client)) return std::nullopt;
   return may_be_low;
 }
 
-// The finding of this kind that can explain the client's metric, and the client of that symptom. A consumer may lack
-// records because of their producer or their topic. The metrics of consumers are those with many kinds.
-std::pair<const Finding*, std::string> finding_of_kind(const Result& result, SymptomKind kind,
-                                                       const std::string& client, bool has_many_kinds) {
-  Symptom candidate{kind, client.empty() ? most_affected_client(result, kind) : client};
-  if (kind == SymptomKind::retained) candidate.client.clear();  // it belongs to a topic
-  const bool may_be_of_others =
-      kind == SymptomKind::retained || (has_many_kinds && (kind == SymptomKind::lost || kind == SymptomKind::failed));
-  if (may_be_of_others && select(result, candidate).finding == nullptr)
-    candidate.client = most_affected_client(result, kind);
-  return {select(result, candidate).finding, candidate.client};
+// Whether a finding of another client can explain a metric that has the list `kinds`. Retained records belong to a
+// topic. A metric with a long list, such as `delivered`, also lacks the records that any producer lost or failed to
+// send.
+bool other_client_can_explain(SymptomKind kind, const std::vector<SymptomKind>& kinds) {
+  constexpr std::size_t kLongestShortList = 3;
+  return kind == SymptomKind::retained || (kinds.size() > kLongestShortList && is_missing_for_all_clients(kind));
 }
 
-// Clients wait a little in healthy runs too, so such a wait explains only a metric that measures it.
+// The client whose findings of this kind are searched first. Empty means any client.
+std::string first_client_to_search(const Result& result, SymptomKind kind, const std::string& client) {
+  if (kind == SymptomKind::retained) return {};  // retained records belong to a topic
+  return client.empty() ? most_affected_client(result, kind) : client;
+}
+
+// Whether the finding is a minor wait, as clients have in healthy runs too.
 bool is_routine_wait(const Finding& finding, SymptomKind kind) {
   const bool is_wait =
       severity_of(kind) == SymptomSeverity::delay && kind != SymptomKind::retained && kind != SymptomKind::errors;
@@ -94,74 +108,101 @@ bool is_routine_wait(const Finding& finding, SymptomKind kind) {
 
 // Gives the symptom the first of these kinds that has a finding, and that finding's client.
 void choose_kind(const Result& result, const std::vector<SymptomKind>& kinds, Symptom& symptom) {
-  constexpr std::size_t kFewKinds = 3;
   for (const SymptomKind kind : kinds) {
-    const auto [finding, client] = finding_of_kind(result, kind, symptom.client, kinds.size() > kFewKinds);
-    if (finding == nullptr || (kind != kinds.front() && is_routine_wait(*finding, kind))) continue;
+    Symptom candidate{.kind = kind, .client = first_client_to_search(result, kind, symptom.client)};
+    if (other_client_can_explain(kind, kinds) && select(result, candidate).finding == nullptr)
+      candidate.client = most_affected_client(result, kind);
+    const Finding* finding = select(result, candidate).finding;
+    if (finding == nullptr) continue;
+    // A routine wait explains only a metric that measures it directly, and such a metric lists its kind first.
+    if (kind != kinds.front() && is_routine_wait(*finding, kind)) continue;
     symptom.kind = kind;
-    symptom.client = client.empty() ? finding->client : client;
+    symptom.client = candidate.client.empty() ? finding->client : candidate.client;
     return;
   }
 }
 
-// Of the findings that sum up a lag or a latency, the one whose amount is nearest to the measured value.
-std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom& symptom, std::int64_t measured) {
-  const Finding* nearest = nullptr;
-  const auto distance = [&](const Finding& finding) {
-    return std::pair{finding.only_for.empty(), std::abs(finding.amount - measured)};
-  };
-  for (const Finding& finding : result.findings) {
-    const bool kind =
-        finding.kind == symptom.kind || (symptom.kind == SymptomKind::latency && finding.kind == SymptomKind::outage);
-    const bool sums_up =
-        finding.only_for.empty() ? finding.scope != Finding::Scope::incident : is_made_for(finding, symptom);
-    if (kind && sums_up && matches_client(finding.client, symptom.client) &&
-        (nearest == nullptr || distance(finding) < distance(*nearest)))
-      nearest = &finding;
-  }
-  return nearest == nullptr ? std::nullopt : std::optional{nearest->scope};
+// Whether the finding sums up the symptom's lag or latency over the run, as a maximum or a percentile does.
+bool sums_up_symptom(const Finding& finding, const Symptom& symptom) {
+  // The analysis reports the maximum of a latency as an outage.
+  const bool is_max_latency = symptom.kind == SymptomKind::latency && finding.kind == SymptomKind::outage;
+  if (finding.kind != symptom.kind && !is_max_latency) return false;
+  if (!matches_client(finding.client, symptom.client)) return false;
+  return finding.only_for.empty() ? finding.scope != Finding::Scope::incident : is_made_for(finding, symptom);
 }
 
+// The scope of the finding that sums up the symptom with the amount nearest to `measured`. A finding that was made for
+// the expectation's metric comes before all others.
+std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom& symptom, std::int64_t measured) {
+  const auto rank = [&](const Finding& finding) {
+    const bool is_general = finding.only_for.empty();
+    return std::pair{is_general, std::abs(finding.amount - measured)};
+  };
+  const Finding* nearest = nullptr;
+  for (const Finding& finding : result.findings) {
+    if (!sums_up_symptom(finding, symptom)) continue;
+    if (nearest == nullptr || rank(finding) < rank(*nearest)) nearest = &finding;
+  }
+  if (nearest == nullptr) return std::nullopt;
+  return nearest->scope;
+}
+
+// The symptom of the summary's figure whose value the metric returns, with the expectation of `unclassified`. Returns
+// nothing for other metrics.
+std::optional<Symptom> symptom_of_summary_metric(const Result& result, const std::string& metric,
+                                                 const std::string& client, const Symptom& unclassified) {
+  const FigureRow* row = summary_figure(metric);
+  if (row == nullptr) return std::nullopt;
+  std::optional<Symptom> symptom = figure_symptom(result, row->figure, client);
+  if (!symptom) return std::nullopt;
+  symptom->expectation = unclassified.expectation;
+  symptom->expected = unclassified.expected;
+  symptom->condition = unclassified.condition;
+  return symptom;
+}
+
+// The condition of the expectation, without a label such as "wait: ". Null if the expectation is no condition.
 const std::shared_ptr<const Line>& written_condition(const ExpectationResult& expected) {
   return expected.condition ? expected.condition : expected.measured_condition;
 }
 
-// The kind, the client and the scope. Returns nothing if the metric measures no known kind of symptom.
+// Adds the kind, the client and the scope to `symptom`, which has only its expectation so far. Returns nothing if the
+// metric measures no known kind of symptom.
 std::optional<Symptom> measured_symptom(const Result& result, const ExpectationResult& expected, Symptom symptom) {
   if (!expected.measured_condition) return std::nullopt;
-  const MeasuredSymptom measured = find_metric(expected.measured_condition->comparison.left);
-  if (measured.metric == nullptr) return std::nullopt;
-  const std::string& metric = measured.metric->text;
+  const std::optional<ProblemMetricCall> call = find_metric(expected.measured_condition->comparison.left);
+  if (!call) return std::nullopt;
+  const std::string& metric = call->metric->text;
+  const MetricProblems& problems = *call->problems;
   // A time without a controller does not explain which voter won an election.
   if (metric == "controller" && !expected.value.starts_with("none")) return std::nullopt;
 
-  const std::string client = measured_client(result, measured);
-  const std::optional<bool> too_low = is_too_low(result, expected, *measured.kinds, client);
-  if (!too_low) return std::nullopt;
-  std::vector<SymptomKind> kinds = *too_low ? measured.kinds->too_low : measured.kinds->too_high;
-  symptom.expects_more = kinds.empty();
-  if (symptom.expects_more) kinds = measured.kinds->too_high;
-  if (kinds.empty()) return std::nullopt;
-
-  // A figure that is a metric of its own has the value of the summary, so its problem explains it.
-  if (const FigureRow* row = summary_figure(metric); row != nullptr && !*too_low)
-    if (std::optional<Symptom> own = figure_symptom(result, row->figure, client)) {
-      own->expectation = symptom.expectation;
-      own->expected = symptom.expected;
-      own->condition = symptom.condition;
-      return own;
-    }
-  symptom.kind = kinds.front();
-  symptom.client = client;
+  const std::string client = measured_client(result, *call);
+  const std::optional<bool> too_low = is_too_low(result, expected, problems, client);
+  if (!too_low.has_value()) return std::nullopt;
   symptom.too_low = *too_low;
+  const bool problem_lowers_value = symptom.too_low && !problems.too_low.empty();
+  const std::vector<SymptomKind>& kinds = problem_lowers_value ? problems.too_low : problems.too_high;
+  if (kinds.empty()) return std::nullopt;
+  // If problems can only raise the value, as with `lost > 0`, the expectation asks for more of the problem.
+  symptom.expects_more = symptom.too_low && !problem_lowers_value;
+
+  if (!symptom.too_low)
+    if (std::optional<Symptom> of_figure = symptom_of_summary_metric(result, metric, client, symptom)) return of_figure;
+
+  symptom.kind = kinds.front();  // this kind stays if no kind has a finding
+  symptom.client = client;
   if (metric == wrong_count_metric(symptom.kind)) {
     symptom.scope = Finding::Scope::end_of_run;
     return symptom;
   }
   choose_kind(result, kinds, symptom);
-  if (symptom.kind == SymptomKind::lag && measured.maximum)
+
+  const bool is_lag = symptom.kind == SymptomKind::lag;
+  const bool measures_only_lag = is_lag && kinds.size() == 1;
+  if (is_lag && call->is_inside_max)
     symptom.scope = Finding::Scope::maximum;
-  else if (symptom.kind == SymptomKind::latency || (symptom.kind == SymptomKind::lag && kinds.size() == 1))
+  else if (symptom.kind == SymptomKind::latency || measures_only_lag)
     symptom.scope = nearest_scope(result, symptom, expected.measured.number);
   return symptom;
 }
@@ -185,9 +226,11 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation) {
 
 bool selects_keys(const ExpectationResult& expected) {
   const std::shared_ptr<const Line>& line = written_condition(expected);
-  const Expression* metric = line ? find_metric(line->comparison.left).metric : nullptr;
-  return metric != nullptr && metric->arguments.size() == 2 &&
-         metric->arguments[1].words == std::vector<std::string>{"key"};
+  if (!line) return false;
+  const std::optional<ProblemMetricCall> call = find_metric(line->comparison.left);
+  if (!call) return false;
+  const std::vector<Argument>& arguments = call->metric->arguments;
+  return arguments.size() == 2 && arguments[1].words == std::vector<std::string>{"key"};
 }
 
 }  // namespace kafkasim::sim

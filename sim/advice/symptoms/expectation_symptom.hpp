@@ -7,7 +7,8 @@
 
 namespace kafkasim::sim {
 
-/// `expectation` is an index into Result::expectations.
+/// The symptom behind a failed expectation. `expectation` is an index into Result::expectations. If its metric measures
+/// no known problem, the symptom is marked as `unrelated`.
 Symptom expectation_symptom(const Result& result, std::size_t expectation);
 
 /// Whether the expectation's metric has the argument `key`, as out_of_order(billing, key) has.

@@ -1,3 +1,8 @@
+// select() takes the finding of a listed problem from Result::problems. For any other symptom it has three steps:
+// 1. It collects the findings of the symptom's kind and client.
+// 2. It drops those that measure something else, such as another order, another metric or the start-up of a group.
+// 3. It chooses one finding by a rule for the kind.
+// A finding with a weight of 0 is minor: the key events of the run omit it.
 #include "sim/advice/symptoms/finding_choice.hpp"
 
 #include <algorithm>
@@ -35,11 +40,11 @@ Selection by_cause(const Findings& findings) {
     totals[finding->explanation.cause] += finding->amount;
     selection.total_affected += finding->amount;
   }
-  // An error that follows from an earlier one often has no cause of its own.
+  // A known cause comes first, because an error that follows from an earlier one often has no cause of its own.
   const auto rank = [&](const Finding* finding) {
-    return std::tuple{finding->explanation.cause != Cause::unknown,
-                      finding->kind == SymptomKind::errors && finding->weight > 0, totals[finding->explanation.cause],
-                      finding->amount};
+    const Cause cause = finding->explanation.cause;
+    const bool is_major_error = finding->kind == SymptomKind::errors && finding->weight > 0;
+    return std::tuple{cause != Cause::unknown, is_major_error, totals[cause], finding->amount};
   };
   for (const Finding* finding : findings)
     if (selection.finding == nullptr || rank(finding) > rank(selection.finding)) selection.finding = finding;
@@ -47,22 +52,29 @@ Selection by_cause(const Findings& findings) {
   return selection;
 }
 
+// Whether the lag at the end is only a few records that await their commit, compared with a large peak.
+bool is_negligible_final_lag(const Finding& at_end, const Finding* peak) {
+  constexpr std::int64_t kLargePeakFactor = 100;
+  if (at_end.explanation.cause != Cause::not_yet_committed) return false;
+  return peak != nullptr && peak->weight > 0 && at_end.amount * kLargePeakFactor < peak->amount;
+}
+
 // A group that falls behind comes first, then a lag that remains at the end, and then the peak.
 const Finding* select_lag(const Result& result, const Findings& findings) {
   const Finding* with_traffic = by_scope(findings, {Scope::end_of_traffic, Scope::incident});
   if (with_traffic != nullptr && !keeps_up(result, with_traffic->client, with_traffic->amount)) return with_traffic;
+
   const Finding* peak = by_scope(findings, {Scope::maximum});
+  // In a run that is cut off with the traffic, a lag at the end is normal.
   const Finding* at_end = result.cut_off ? nullptr : by_scope(findings, {Scope::end_of_run});
-  // A few records that await their commit at the end are less important than a large peak.
-  const bool negligible = at_end != nullptr && at_end->explanation.cause == Cause::not_yet_committed &&
-                          peak != nullptr && peak->weight > 0 && at_end->amount * 100 < peak->amount;
-  if (negligible) return peak;
-  if (at_end != nullptr) return at_end;
-  const bool explained = with_traffic != nullptr && with_traffic->explanation.cause != Cause::unknown;
-  return peak != nullptr && (peak->weight > 0 || !explained) ? peak : with_traffic;
+  if (at_end != nullptr) return is_negligible_final_lag(*at_end, peak) ? peak : at_end;
+
+  if (peak == nullptr) return with_traffic;
+  const bool has_known_cause = with_traffic != nullptr && with_traffic->explanation.cause != Cause::unknown;
+  return has_known_cause && peak->weight <= 0 ? with_traffic : peak;
 }
 
-// Keeps the findings that are preferred, unless none is.
+// Keeps only the preferred findings. If no finding is preferred, all stay.
 void prefer(Findings& findings, const std::function<bool(const Finding&)>& is_preferred) {
   const auto is_other = [&](const Finding* finding) { return !is_preferred(*finding); };
   if (!std::ranges::all_of(findings, is_other)) std::erase_if(findings, is_other);
@@ -71,51 +83,81 @@ void prefer(Findings& findings, const std::function<bool(const Finding&)>& is_pr
 // Several findings count the same records: in the order of a key or of a producer, and on delivery or in processing.
 // An expectation tells which order is meant.
 void keep_one_order(Findings& findings, const ExpectationResult* expected) {
-  const auto is_measured = [&](const Finding& finding) {
+  const auto has_measured_amount = [&](const Finding& finding) {
     return expected != nullptr && finding.amount == expected->measured.number;
   };
-  const bool has_measured =
-      std::ranges::any_of(findings, [&](const Finding* finding) { return is_measured(*finding); });
+  const bool amount_decides =
+      std::ranges::any_of(findings, [&](const Finding* finding) { return has_measured_amount(*finding); });
   const bool asks_for_keys = expected != nullptr && selects_keys(*expected);
-  prefer(findings, is_measured);
-  if (!has_measured || asks_for_keys)
+  prefer(findings, has_measured_amount);
+  if (!amount_decides || asks_for_keys)
     prefer(findings, [](const Finding& finding) { return finding.type() != FindingType::producer_order; });
+  // The order of a key is preferred if the expectation asks for it, and avoided otherwise.
   prefer(findings, [&](const Finding& finding) { return (finding.type() == FindingType::key_order) == asks_for_keys; });
 }
 
-// A finding that was made for the metric of an expectation replaces all others. It explains nothing else.
+// A finding with `only_for` explains only an expectation on that metric. For such an expectation it replaces all other
+// findings, and for any other symptom it is dropped.
 void keep_findings_for_metric(Findings& findings, const Symptom& symptom) {
   prefer(findings, [&](const Finding& finding) { return is_made_for(finding, symptom); });
   std::erase_if(findings,
                 [&](const Finding* finding) { return !finding->only_for.empty() && !is_made_for(*finding, symptom); });
 }
 
-// The slowest records of a group are often those from before its start. They say nothing about the usual latency.
+// The p99 latency, unless the start-up of a group accounts for it and the median is high too. Records that were written
+// before the group started say nothing about the usual latency.
 const Finding* select_latency(const Result& result, const Findings& findings) {
-  const Finding* tail = by_scope(findings, {Scope::p99});
+  const Finding* p99 = by_scope(findings, {Scope::p99});
+  if (p99 == nullptr) return nullptr;
   const Finding* median = by_scope(findings, {Scope::median});
-  const bool start =
-      tail != nullptr && tail->entries.empty() && is_start_up_wait(result, tail->client, Duration{tail->amount});
-  return start && median != nullptr && median->weight > 0 ? median : tail;
+  const bool p99_is_of_start_up = p99->entries.empty() && is_start_up_wait(result, p99->client, Duration{p99->amount});
+  const bool median_is_high = median != nullptr && median->weight > 0;
+  return p99_is_of_start_up && median_is_high ? median : p99;
 }
 
-// Whether the finding comes before each effect of a start-up.
-bool is_later_problem(const Result& result, const Finding& finding) {
-  return (finding.weight > 0 || !finding.entries.empty() || finding.kind == SymptomKind::pause) &&
-         !is_start_up_effect(result, finding);
-}
-
-// A stall explains the slowest record if it makes up most of that record's wait. Minor waits without a known cause
-// count only if there are no others, or if a check measures the longest wait.
-const Finding* select_wait(Findings findings, bool longest) {
-  const auto is_routine = [](const Finding* finding) {
-    return finding->weight == 0 && finding->explanation.cause == Cause::unknown;
+// Drops the effects of a group's start-up, if the run has a notable problem apart from them.
+void drop_start_up_findings(const Result& result, Findings& findings) {
+  const auto is_of_start_up = [&](const Finding* finding) { return is_start_up_effect(result, *finding); };
+  const auto is_other_problem = [&](const Finding* finding) {
+    const bool is_notable = finding->weight > 0 || !finding->entries.empty() || finding->kind == SymptomKind::pause;
+    return is_notable && !is_of_start_up(finding);
   };
-  const auto is_shown = [](const Finding* finding) { return finding->weight > 0; };
-  if (!longest && std::ranges::any_of(findings, is_shown)) std::erase_if(findings, is_routine);
+  if (std::ranges::any_of(findings, is_other_problem)) std::erase_if(findings, is_of_start_up);
+}
+
+// Drops the minor waits without a known cause, unless all waits are minor.
+void drop_minor_unexplained_waits(Findings& findings) {
+  if (std::ranges::none_of(findings, [](const Finding* finding) { return finding->weight > 0; })) return;
+  std::erase_if(findings, [](const Finding* finding) {
+    return finding->weight == 0 && finding->explanation.cause == Cause::unknown;
+  });
+}
+
+// The longest stall if it makes up at least half of the slowest record's wait, and otherwise that record.
+const Finding* select_wait(const Findings& findings) {
   const Finding* stall = by_scope(findings, {Scope::incident});
   const Finding* slowest = by_scope(findings, {Scope::maximum});
-  return stall != nullptr && (slowest == nullptr || stall->amount * 2 >= slowest->amount) ? stall : slowest;
+  if (stall == nullptr) return slowest;
+  if (slowest == nullptr) return stall;
+  return stall->amount * 2 >= slowest->amount ? stall : slowest;
+}
+
+// The kind of the findings that explain the symptom. The analysis reports the maximum of a latency as an outage.
+SymptomKind finding_kind_for(const Symptom& symptom) {
+  const bool is_max_latency = symptom.kind == SymptomKind::latency && symptom.scope == Scope::maximum;
+  return is_max_latency ? SymptomKind::outage : symptom.kind;
+}
+
+Findings findings_matching(const Result& result, const Symptom& symptom) {
+  const SymptomKind kind = finding_kind_for(symptom);
+  Findings findings;
+  for (const Finding& finding : kind == SymptomKind::controller ? result.controller_outages : result.findings) {
+    if (finding.kind != kind || !matches_client(finding.client, symptom.client)) continue;
+    if (symptom.number != 0 && finding.number != symptom.number) continue;
+    // Wrong counts in a state store share their kinds with skipped and duplicated records.
+    if (is_wrong_count(finding.kind, finding.scope) == is_wrong_count(symptom)) findings.push_back(&finding);
+  }
+  return findings;
 }
 
 }  // namespace
@@ -124,7 +166,7 @@ Selection largest_part(const Result& result, const Problem& problem) {
   const std::vector<std::size_t>& largest = problem.parts.empty() ? problem.findings : problem.parts[0].findings;
   if (largest.empty()) return {};
   const std::vector<Finding>& findings = findings_of(result, problem);
-  Selection selection{&findings[largest.front()]};
+  Selection selection{.finding = &findings[largest.front()]};
   if (!problem.is_sum) return selection;
   selection.total_affected = problem.total;
   for (const std::size_t index : problem.findings)
@@ -142,27 +184,25 @@ bool is_made_for(const Finding& finding, const Symptom& symptom) {
 }
 
 Selection select(const Result& result, const Symptom& symptom) {
+  // Records that were only at risk have come to no harm, so they have no finding.
   if (symptom.unrelated || symptom.figure == Figure::at_risk) return {};
   if (const Problem* problem = problem_of(result, symptom)) return largest_part(result, *problem);
-  // The analysis reports the maximum of a latency as an outage.
-  const SymptomKind kind =
-      symptom.kind == SymptomKind::latency && symptom.scope == Scope::maximum ? SymptomKind::outage : symptom.kind;
-  Findings findings;
-  for (const Finding& finding : kind == SymptomKind::controller ? result.controller_outages : result.findings)
-    if (finding.kind == kind && matches_client(finding.client, symptom.client) &&
-        (symptom.number == 0 || finding.number == symptom.number) &&
-        is_wrong_count(finding.kind, finding.scope) == is_wrong_count(symptom))
-      findings.push_back(&finding);
+
+  const SymptomKind kind = finding_kind_for(symptom);
+  Findings findings = findings_matching(result, symptom);
   if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, symptom));
   keep_findings_for_metric(findings, symptom);
-  if (symptom.scope) return {by_scope(findings, {*symptom.scope, Scope::incident})};
-  if (kind == SymptomKind::latency) return {select_latency(result, findings)};
-  const auto is_later = [&](const Finding* finding) { return is_later_problem(result, *finding); };
-  if (!symptom.expectation && std::ranges::any_of(findings, is_later))
-    std::erase_if(findings, [&](const Finding* finding) { return is_start_up_effect(result, *finding); });
-  if (kind == SymptomKind::outage) return {select_wait(findings, symptom.expectation.has_value())};
-  if (kind == SymptomKind::lag) return {select_lag(result, findings)};
-  if (is_time(kind)) return {by_scope(findings, {Scope::incident, Scope::maximum})};
+  if (symptom.scope) return {.finding = by_scope(findings, {*symptom.scope, Scope::incident})};
+  if (kind == SymptomKind::latency) return {.finding = select_latency(result, findings)};
+
+  // An expectation measures the start-up and minor waits too, so their findings stay for it.
+  if (!symptom.expectation) {
+    drop_start_up_findings(result, findings);
+    if (kind == SymptomKind::outage) drop_minor_unexplained_waits(findings);
+  }
+  if (kind == SymptomKind::outage) return {.finding = select_wait(findings)};
+  if (kind == SymptomKind::lag) return {.finding = select_lag(result, findings)};
+  if (is_time(kind)) return {.finding = by_scope(findings, {Scope::incident, Scope::maximum})};
   return by_cause(findings);
 }
 
@@ -171,12 +211,12 @@ std::int64_t amount(const Result& result, const Symptom& symptom) {
   if (const Problem* problem = problem_of(result, symptom)) return problem->total;
   if (symptom.figure == Figure::at_risk) return highest_value(result, symptom.figure, symptom.client)->amount;
   const Selection selection = select(result, symptom);
-  const std::int64_t figure = amount(result, symptom.kind, symptom.client);
-  if (selection.finding == nullptr) return figure;
+  const std::int64_t in_summary = amount(result, symptom.kind, symptom.client);
+  if (selection.finding == nullptr) return in_summary;
   if (is_time(symptom.kind) || symptom.kind == SymptomKind::lag) return selection.finding->amount;
-  // No figure counts some kinds of problem.
-  return is_wrong_count(symptom) || figure == 0 ? std::max(selection.total_affected, selection.finding->amount)
-                                                : figure;
+  // For wrong counts and for kinds such as `errors`, only the findings have an amount.
+  if (is_wrong_count(symptom) || in_summary == 0) return std::max(selection.total_affected, selection.finding->amount);
+  return in_summary;
 }
 
 bool is_start_up_effect(const Result& result, const Symptom& symptom) {

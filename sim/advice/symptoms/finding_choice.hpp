@@ -11,11 +11,13 @@ namespace kafkasim::sim {
 struct Selection {
   const Finding* finding = nullptr;  // points into Result::findings; null if there is none
   std::int64_t share = 0;            // the affected records that have the finding's cause
-  std::int64_t total_affected = 0;   // those with any cause
+  std::int64_t total_affected = 0;   // the affected records with any cause
 };
+
+/// Selects the finding for a symptom. A finding is one occurrence of a problem, with the cause that the analysis found.
 Selection select(const Result& result, const Symptom& symptom);
 
-/// The same for the largest part of a listed problem.
+/// Selects the main finding of the largest part of an entry of Result::problems.
 Selection largest_part(const Result& result, const Problem& problem);
 
 /// The amount that the headline states for the symptom in this run: a count, or a time in nanoseconds.

@@ -9,18 +9,20 @@
 
 namespace kafkasim::sim {
 
-/// The kinds of symptom that make a metric too high or too low. The first kind that occurred in the run is chosen.
+/// The kinds of symptom that make some metrics too high or too low. `why` chooses the first kind that has occurred.
 struct MetricProblems {
-  std::string_view metrics;  // names, each between two spaces
-  std::vector<SymptomKind> too_high, too_low{};
-  std::string_view word{};    // if set, the row applies only to calls with this argument
+  std::vector<std::string_view> metrics{};
+  std::string_view argument{};  // if set, the row applies only to calls with this argument, such as "once"
+  std::vector<SymptomKind> too_high{};
+  std::vector<SymptomKind> too_low{};
   std::string_view client{};  // if set, only the findings of this client explain the metric
 };
 
-/// The row of a call whose arguments begin with these words. Null if the metric measures no problem.
-const MetricProblems* problems_of_metric(std::string_view metric, std::span<const std::string_view> words = {});
+/// The row for a call of a metric, or null if the metric measures no problem. `arguments` has the first word of each
+/// argument of the call.
+const MetricProblems* problems_of_metric(std::string_view metric, std::span<const std::string_view> arguments = {});
 
-/// The figure of a metric that reads the summary, or null. See figure_metrics().
+/// The figure of the run's summary whose value the metric returns. Null if the metric is measured in another way.
 const FigureRow* summary_figure(std::string_view metric);
 
 /// Whether the metric is listed as one that measures no problem. Each metric is listed here or has a row, but not both.

@@ -1,6 +1,7 @@
 #include "sim/advice/symptoms/run_totals.hpp"
 
 #include <algorithm>
+#include <vector>
 
 #include "sim/record/result/start_up.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -15,11 +16,25 @@ std::int64_t received(const Result& result, const std::string& group) {
   return 0;
 }
 
+// Whether the producer writes the output of a pipeline.
+bool is_producer_of_pipeline(const Result& result, const std::string& producer) {
+  for (const auto& [pipeline, effects] : result.effects)
+    if (matches_client(producer, pipeline)) return true;
+  return false;
+}
+
+// The producers that `client` names, one for each instance. Empty if `client` is empty or has no producer.
+std::vector<std::string> producers_named_by(const Result& result, const std::string& client) {
+  std::vector<std::string> producers;
+  for (const auto& [name, records] : result.records)
+    if (!client.empty() && matches_client(name, client)) producers.push_back(name);
+  return producers;
+}
+
 }  // namespace
 
 ProducerCost producer_cost(const Result& result, const std::string& client) {
-  const bool is_producer = std::ranges::any_of(
-      result.records, [&](const auto& entry) { return !client.empty() && matches_client(entry.first, client); });
+  const bool is_producer = !producers_named_by(result, client).empty();
   ProducerCost cost;
   for (const auto& [name, latency] : result.client_latency)
     if (latency.count > 0 && (!is_producer || name == without_instance(client)))
@@ -33,16 +48,14 @@ ProducerCost producer_cost(const Result& result, const std::string& client) {
 }
 
 std::int64_t records_sent(const Result& result, const std::string& client) {
+  // A member producer belongs to a consumer, which sends its retries and dead letters with it.
+  const bool is_producer = std::ranges::any_of(producers_named_by(result, client),
+                                               [](const std::string& name) { return !is_member_producer(name); });
   std::int64_t total = 0;
-  const bool is_producer = std::ranges::any_of(result.records, [&](const auto& entry) {
-    return !client.empty() && matches_client(entry.first, client) && !is_member_producer(entry.first);
-  });
-  for (const auto& [name, records] : result.records)
-    if ((!is_producer || matches_client(name, client)) && !is_member_producer(name) &&
-        std::ranges::none_of(result.effects, [&, &producer = name](const auto& pipeline) {
-          return matches_client(producer, pipeline.first);
-        }))
-      total += records["sent"] - records.resends;
+  for (const auto& [name, records] : result.records) {
+    if (is_member_producer(name) || is_producer_of_pipeline(result, name)) continue;
+    if (!is_producer || matches_client(name, client)) total += records["sent"] - records.resends;
+  }
   return total;
 }
 
@@ -80,9 +93,9 @@ std::int64_t for_same_traffic(std::int64_t count, const Result& before, const Re
   return count * (after.traffic / 1ms) / std::max<std::int64_t>(1, before.traffic / 1ms);
 }
 
-// The lengths of two runs that wait for the recovery differ, so their waiting records are compared.
 bool receives_less(const Result& before, const Result& after, const std::string& group) {
   if (!before.waits_for_recovery) return received(after, group) < received(before, group);
+  // Runs that wait for the recovery differ in length, so only the records that still wait at the end are comparable.
   const DeliveryFigures* original = find_figures(before.delivery, group);
   const DeliveryFigures* changed = find_figures(after.delivery, group);
   return original != nullptr && changed != nullptr && (*changed)["waiting"] > (*original)["waiting"];

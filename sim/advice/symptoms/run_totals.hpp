@@ -32,7 +32,8 @@ std::int64_t rebalance_count(const Result& result, const std::string& group);
 /// The longest time for which a partition lacked an in-sync replica.
 Duration longest_under_replication(const Result& result);
 
-/// Traffic that waits for the recovery ends earlier after a repair. This scales a count of `before` to that length.
+/// Scales a count of `before` to the shorter traffic of `after`: 600 records in 60 s become 400 records for 40 s. This
+/// applies only if the traffic lasts until the clients have recovered, so that a fix ends it earlier.
 std::int64_t for_same_traffic(std::int64_t count, const Result& before, const Result& after);
 /// Whether the group gets fewer of its records in `after`.
 bool receives_less(const Result& before, const Result& after, const std::string& group);

@@ -16,25 +16,41 @@ std::optional<std::size_t> positive_number(std::string_view text) {
   return value;
 }
 
-std::optional<SymptomKind> kind_named(std::string_view word) {
-  if (word == "throughput") return SymptomKind::latency;
+// The kinds that a user can name. `passed` has no word of its own, because the word `skipped` covers it.
+std::vector<SymptomKind> kinds_with_subject_word() {
+  std::vector<SymptomKind> kinds;
   for (std::size_t i = 0; i < kSymptomKinds; ++i)
-    if (const auto kind = static_cast<SymptomKind>(i); word == name(kind) && kind != SymptomKind::passed)
-      return kind;  // the word `skipped` also finds the kind `passed`
+    if (const auto kind = static_cast<SymptomKind>(i); kind != SymptomKind::passed) kinds.push_back(kind);
+  return kinds;
+}
+
+std::optional<SymptomKind> kind_named(std::string_view word) {
+  // Low throughput is not a kind of its own. The latency limits the rate of a producer that waits for each
+  // acknowledgement, and the answer about the latency reports that limit.
+  if (word == "throughput") return SymptomKind::latency;
+  for (const SymptomKind kind : kinds_with_subject_word())
+    if (word == name(kind)) return kind;
   return std::nullopt;
 }
 
-// `word` is the name of a kind of problem, or of a figure. A figure can have its client in parentheses.
+// "checkout" for "max_latency(checkout)". Empty if the word does not end with parentheses.
+std::string_view client_in_parentheses(std::string_view word) {
+  const std::size_t open = word.find('(');
+  if (open == std::string_view::npos || !word.ends_with(')')) return {};
+  word.remove_suffix(1);
+  return word.substr(open + 1);
+}
+
+// `text` is the whole subject, and `word` is its part without a number: the name of a kind of problem, or of a figure.
 std::optional<WhySubject> named_subject(const std::string& text, std::string_view word) {
   for (const SymptomKind kind : kWrongCountKinds)
     if (word == wrong_count_metric(kind)) return WhySubject{.text = text, .kind = kind, .is_wrong_count = true};
   if (const std::optional<SymptomKind> kind = kind_named(word)) return WhySubject{.text = text, .kind = kind};
-  const FigureRow* row = find_figure(word) != nullptr ? find_figure(word) : figure_of_metric(word);
+  const FigureRow* row = find_figure(word);
+  if (row == nullptr) row = figure_of_metric(word);
   if (row == nullptr) return std::nullopt;
-  WhySubject subject{.text = text, .kind = row->why, .figure = row->figure};
-  if (const std::size_t open = word.find('('); open != std::string_view::npos && word.ends_with(')'))
-    subject.client = word.substr(open + 1, word.size() - open - 2);
-  return subject;
+  return WhySubject{
+      .text = text, .kind = row->why, .figure = row->figure, .client = std::string{client_in_parentheses(word)}};
 }
 
 // Only the outages and the pauses of a run have numbers.
@@ -46,8 +62,9 @@ bool can_have_number(const WhySubject& subject) {
 std::string unknown_subject_error(const std::string& text) {
   std::vector<std::string> words{"expectation:1"};
   words.append_range(subject_words());
+  const bool looks_like_label = text.contains(' ');  // the name of a figure has no spaces
   for (const FigureRow& row : figure_rows())
-    if (row.why && row.presence != RowPresence::detail) words.emplace_back(text.contains(' ') ? row.label : row.name);
+    if (row.why && row.presence != RowPresence::detail) words.emplace_back(looks_like_label ? row.label : row.name);
   return say("why.bad-subject", {{"subject", text}, {"hint", hint(text, words)}});
 }
 
@@ -56,8 +73,8 @@ std::string unknown_subject_error(const std::string& text) {
 std::expected<WhySubject, std::string> read_subject(const std::string& text) {
   if (text.empty()) return WhySubject{};
   if (text.contains('@') || text.contains('#')) return WhySubject{.text = text, .is_record = true};
-  if (const std::optional<std::size_t> line = positive_number(text))
-    return WhySubject{.text = text, .expectation = *line};
+  if (const std::optional<std::size_t> expectation = positive_number(text))
+    return WhySubject{.text = text, .expectation = *expectation};
 
   // The other forms are WORD and WORD:NUMBER. A colon inside parentheses belongs to the name of a client.
   const std::size_t colon = text.substr(0, text.find('(')).find(':');
@@ -76,7 +93,7 @@ std::expected<WhySubject, std::string> read_subject(const std::string& text) {
   if (!number) return *subject;
   if (!can_have_number(*subject)) return std::unexpected{say("why.not-numbered")};
   subject->number = *number;
-  subject->figure = Figure::none;  // a figure has only the longest one
+  subject->figure = Figure::none;  // a figure measures only the longest outage or pause
   return *subject;
 }
 
@@ -84,8 +101,7 @@ std::vector<std::string> subject_words() {
   std::vector<std::string> words;
   words.reserve(kWrongCountKinds.size() + kSymptomKinds);
   for (const SymptomKind kind : kWrongCountKinds) words.emplace_back(wrong_count_metric(kind));
-  for (std::size_t i = 0; i < kSymptomKinds; ++i)
-    if (const auto kind = static_cast<SymptomKind>(i); kind != SymptomKind::passed) words.emplace_back(name(kind));
+  for (const SymptomKind kind : kinds_with_subject_word()) words.emplace_back(name(kind));
   return words;
 }
 
@@ -99,8 +115,9 @@ std::string_view subject_to_ask(const Problem& problem) {
 }
 
 std::string_view word_to_ask(const Problem& problem) {
-  const bool is_no_outage = problem.kind == SymptomKind::outage && problem.figure != Figure::none;
-  return is_no_outage ? id_of(problem.figure) : subject_to_ask(problem);
+  // The kind `outage` has several figures, such as `outage` and `max_latency`. Only the figure tells them apart.
+  if (problem.kind == SymptomKind::outage && problem.figure != Figure::none) return id_of(problem.figure);
+  return subject_to_ask(problem);
 }
 
 }  // namespace kafkasim::sim

@@ -17,24 +17,31 @@ struct WhySubject {
   std::optional<SymptomKind> kind{};
   std::size_t number = 0;       // 2 for outage:2, the second outage of the run; 0 for the longest
   std::size_t expectation = 0;  // counted from 1; 0 if the subject is no expectation
-  bool is_record = false;
+  bool is_record = false;       // it names one record, as "orders-0@42" and "checkout#4711" do
   bool is_wrong_count = false;  // "overcounted" or "undercounted"
-  /// Set for the name or the label of a figure, unless that is also the name of `kind`. Without a `kind`, the figure
-  /// is no harm.
+  /// Set if the user names a figure of the summary, such as "max_latency", unless that word is also the name of a kind.
+  /// If the figure measures no problem, `kind` is empty.
   Figure figure = Figure::none;
-  std::string client{};  // the text in parentheses after a figure
+  std::string client{};  // "checkout" for "max_latency(checkout)"
 };
 
-/// The error is a message for the user.
+/// Parses a subject. The error is a message for the user.
 std::expected<WhySubject, std::string> read_subject(const std::string& text);
 /// The names of the problems that read_subject() accepts.
 std::vector<std::string> subject_words();
 
-/// The subject of `why` for the symptom, such as "lost" or "overcounted".
+// The next three functions give a problem its name. They differ in two cases:
+//
+//   problem                              subject_name()   subject_to_ask()   word_to_ask()
+//   acknowledged records are lost        "lost"           "lost"             "lost"
+//   a group starts after some records    "passed over"    "skipped"          "skipped"
+//   the maximum latency of a producer    "outage"         "outage"           "max_latency"
+
+/// The name of the symptom's kind, or "overcounted" or "undercounted". read_subject() rejects "passed over".
 std::string_view subject_name(const Symptom& symptom);
-/// The subject that a user types to ask about the problem.
+/// The subject that covers the problem's whole kind. It is one of subject_words().
 std::string_view subject_to_ask(const Problem& problem);
-/// The word that the text offers for it. The subject `outage` also covers a max latency, which gets its metric here.
+/// The subject that an answer suggests to the user for this problem. It names the figure if the kind is `outage`.
 std::string_view word_to_ask(const Problem& problem);
 
 }  // namespace kafkasim::sim

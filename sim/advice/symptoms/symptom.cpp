@@ -49,19 +49,26 @@ std::string expectation_value(const Result& result, const Symptom& symptom) {
 
 std::optional<FigureValue> highest_value(const Result& result, Figure figure, const std::string& client) {
   std::optional<FigureValue> highest;
-  for (FigureValue& value : figure_values(result))
-    if (value.figure == figure && (client.empty() || value.client == without_instance(client)) &&
-        (!highest || value.amount > highest->amount))
-      highest = std::move(value);
+  for (FigureValue& value : figure_values(result)) {
+    const bool is_of_client = client.empty() || value.client == without_instance(client);
+    if (value.figure != figure || !is_of_client) continue;
+    if (!highest || value.amount > highest->amount) highest = std::move(value);
+  }
   return highest;
 }
 
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
   constexpr Duration kBetweenCommits = 8s;  // auto.commit.interval.ms plus a margin for the commit's response
-  for (const auto& [name, delivery] : result.delivery)
-    if (name == group && delivery["unread"] * (result.simulated / 1s) > result.total["sent"] && !result.cut_off)
-      return false;
-  return lag * (result.simulated / 1s) <= result.total["sent"] * (kBetweenCommits / 1s);
+  // The traffic has `sent / seconds` records per second. Both comparisons multiply by `seconds` to avoid rounding.
+  const std::int64_t sent = result.total["sent"];
+  const std::int64_t seconds = result.simulated / 1s;
+  for (const auto& [name, delivery] : result.delivery) {
+    if (name != group) continue;
+    const bool over_a_second_is_unread = delivery["unread"] * seconds > sent;
+    // A run that is cut off with the traffic leaves the group no time to read the rest.
+    if (over_a_second_is_unread && !result.cut_off) return false;
+  }
+  return lag * seconds <= sent * (kBetweenCommits / 1s);
 }
 
 }  // namespace kafkasim::sim

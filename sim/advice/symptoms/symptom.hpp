@@ -22,13 +22,14 @@ struct RerunMetric {
   explicit operator bool() const { return !call.empty(); }
   /// The period as a time scope, such as "after 10s". It is empty for the whole run.
   std::string scope() const;
-  /// As a line of `show`.
+  /// The call with its time scope, as a scenario writes it under `show`: "max(lag(billing)) after 10s".
   std::string expression() const { return period ? call + " " + scope() : call; }
 };
 
 /// A time as a scenario writes it, rounded down to a millisecond.
 std::string written_time(Instant at);
 
+/// A problem that `why` explains. A finding is one occurrence of a problem, with the cause that the analysis found.
 struct Symptom {
   SymptomKind kind = SymptomKind::lost;
   std::string client{};    // a producer or a group; empty for any
@@ -45,24 +46,24 @@ struct Symptom {
 
   // These narrow the choice of the finding.
   std::optional<Finding::Scope> scope{};  // set for lag, latency and wrong counts
-  std::string problem{};                  // the key of its statement in Result::problems, if it is in that list
-  Figure figure = Figure::none;           // the one that the user named, or that of `problem`
+  std::string problem{};                  // if Result::problems lists the symptom, the key of that entry's statement
+  Figure figure = Figure::none;           // the figure that the user named, or the figure of `problem`
 
   // explain() adds these.
-  std::optional<Finding> finding{};  // the one that select() returns in the original run
-  std::vector<Finding> waits{};      // the client's outages and pauses that overlap it and have other causes
+  std::optional<Finding> finding{};  // the finding that select() returns in the original run
+  std::vector<Finding> waits{};      // the client's outages and pauses that overlap `finding`, with other causes
 
-  // Reruns adds these.
+  // The class Reruns adds these.
   RerunMetric metric{};
-  std::int64_t baseline = 0;              // its value in the original run
-  bool counts_processing = false;         // it counts the records that are processed again, and not all redeliveries
-  Instant first_fault = kNever;           // of those that the finding blames
-  std::set<std::string> fault_targets{};  // see fault_targets()
+  std::int64_t baseline = 0;              // the value of `metric` in the original run
+  bool counts_processing = false;         // `metric` counts records that are processed again, not all redeliveries
+  Instant first_fault = kNever;           // the time of the first fault that `finding` blames
+  std::set<std::string> fault_targets{};  // the number and the roles of the hosts that the faults hit
 };
 
 /// Whether the symptom is that the counts in a state store are too high (`duplicated`) or too low (`skipped`).
 bool is_wrong_count(const Symptom& symptom);
-/// Whether the problem is about such counts.
+/// Whether the problem is that the counts in a state store are too high or too low.
 bool is_wrong_count(const Problem& problem);
 
 /// The entry of Result::problems that the symptom stands for, or null.
@@ -71,13 +72,14 @@ const Problem* problem_of(const Result& result, const Symptom& symptom);
 /// The symptom's expectation in any run of the scenario. Null if it has none, or if the timeline did not reach it.
 const ExpectationResult* expectation_of(const Result& result, const Symptom& symptom);
 
-/// The value that this expectation measured, as it is printed. Empty if expectation_of() is null.
+/// The value that the symptom's expectation measured, as it is printed. Empty if expectation_of() is null.
 std::string expectation_value(const Result& result, const Symptom& symptom);
 
 /// The highest value of a figure among the clients that match `client`. Returns nothing if the run lacks the figure.
 std::optional<FigureValue> highest_value(const Result& result, Figure figure, const std::string& client);
 
-/// Whether a lag is only what the group consumes between two commits.
+/// Whether `lag` is only the records that the group consumes between two commits: at most 800 at 100 records per
+/// second. A group that leaves more than one second of traffic unread after the settle phase does not keep up.
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag);
 
 }  // namespace kafkasim::sim

@@ -1,3 +1,7 @@
+// A run describes its problems in three forms, and a subject can lead to any of them:
+// - A figure is a value of the summary, such as the longest write outage of a producer.
+// - A finding is one occurrence of a problem, with its cause. A finding with a weight of 0 is minor.
+// - A listed problem is an entry of Result::problems. It joins the findings behind one figure of one client.
 #include "sim/advice/symptoms/symptom_choice.hpp"
 
 #include <algorithm>
@@ -14,18 +18,21 @@
 namespace kafkasim::sim {
 namespace {
 
-// The most serious failed expectation. With `explained`, it considers only those that have a finding.
-std::optional<Symptom> failed_expectation(const Result& result, const std::string& client, bool explained) {
-  std::optional<Symptom> most_serious;
+// The symptoms of the client's failed expectations, in the order of the scenario.
+std::vector<Symptom> failed_expectation_symptoms(const Result& result, const std::string& client) {
+  std::vector<Symptom> symptoms;
   for (std::size_t i = 0; i < result.expectations.size(); ++i) {
     if (result.expectations[i].holds) continue;
     Symptom symptom = expectation_symptom(result, i);
-    if (explained && (symptom.expects_more || select(result, symptom).finding == nullptr)) continue;
-    if ((client.empty() || matches_client(symptom.client, client)) &&
-        (!most_serious || symptom.kind < most_serious->kind))
-      most_serious = std::move(symptom);
+    if (matches_client(symptom.client, client)) symptoms.push_back(std::move(symptom));
   }
-  return most_serious;
+  return symptoms;
+}
+
+// The first symptom of the most serious kind. SymptomKind lists the most serious kinds first.
+std::optional<Symptom> most_serious_symptom(const std::vector<Symptom>& symptoms) {
+  if (symptoms.empty()) return std::nullopt;
+  return *std::ranges::min_element(symptoms, {}, &Symptom::kind);
 }
 
 // The first failed `gets` of an admin request that was rejected. The problems of other clients do not explain it.
@@ -35,18 +42,21 @@ std::optional<Symptom> rejected_request_check(const Result& result) {
   return std::nullopt;
 }
 
-// The worst problem that the name of this kind stands for, or null.
+// The client's worst listed problem of this kind, or null. Wrong counts are left out, because they have their own
+// names.
 const Problem* first_problem(const Result& result, SymptomKind kind, const std::string& client) {
   for (const Problem& problem : result.problems)
     if (problem.kind == kind && matches_client(problem.client, client) && !is_wrong_count(problem)) return &problem;
   return nullptr;
 }
 
-// A symptom stands for a problem if both have the same main finding.
+// Links the symptom to the listed problem that has the same main finding, if there is one.
 Symptom with_listed_problem(const Result& result, Symptom symptom) {
-  const Finding* finding = symptom.number == 0 ? select(result, symptom).finding : nullptr;
+  if (symptom.number != 0) return symptom;
+  const Finding* finding = select(result, symptom).finding;
+  if (finding == nullptr) return symptom;
   for (const Problem& problem : result.problems)
-    if (finding != nullptr && problem.client == symptom.client && largest_part(result, problem).finding == finding) {
+    if (problem.client == symptom.client && largest_part(result, problem).finding == finding) {
       symptom.problem = problem.statement.key();
       symptom.figure = problem.figure;
     }
@@ -74,26 +84,32 @@ bool has_own_figure(SymptomKind kind) {
 
 // Whether the outage is a minor one, and a call of the client has blocked for longer.
 bool is_less_than_blocked_call(const Result& result, const Finding& outage, const std::string& client) {
-  const Finding* call = select(result, {SymptomKind::blocked, client}).finding;
+  const Finding* call = select(result, {.kind = SymptomKind::blocked, .client = client}).finding;
   return outage.weight == 0 && call != nullptr && call->amount > outage.amount;
 }
 
+// Whether the listed problem itself is the answer to a question about its kind. This holds for a sum of records. It
+// also holds for the longest time until processing ends, because the reruns measure a latency by that time.
+bool problem_answers_for_its_kind(const Problem& problem) {
+  return !problem.parts.empty() && (problem.is_sum || problem.figure == Figure::max_time_to_processed);
+}
+
+// The symptom of exactly this kind. Returns nothing if the kind has not occurred.
 std::optional<Symptom> symptom_of_kind(const Result& result, SymptomKind kind, std::size_t number,
                                        const std::string& client) {
   const Problem* listed = first_problem(result, kind, client);
-  // The reruns measure a latency until processing ends, so the answer must explain that time if it is the longer one.
-  if (listed != nullptr && (listed->is_sum || listed->figure == Figure::max_time_to_processed) &&
-      !listed->parts.empty())
-    return problem_symptom(result, *listed);
+  if (listed != nullptr && problem_answers_for_its_kind(*listed)) return problem_symptom(result, *listed);
 
-  Symptom symptom{kind, client, number};
+  Symptom symptom{.kind = kind, .client = client, .number = number};
   if (client.empty())
     symptom.client = listed != nullptr && !listed->of_start_up ? listed->client : most_affected_client(result, kind);
   const Finding* finding = select(result, symptom).finding;
-  if (amount(result, kind, symptom.client) == 0 && (finding == nullptr || has_own_figure(kind))) return std::nullopt;
+  const bool has_occurred = amount(result, kind, symptom.client) != 0 || (finding != nullptr && !has_own_figure(kind));
+  if (!has_occurred) return std::nullopt;
   if (finding != nullptr) {
-    if (kind == SymptomKind::outage && number == 0 && is_less_than_blocked_call(result, *finding, client))
-      return std::nullopt;
+    // The next meaning of the word `outage` is `blocked`, which is then the better answer.
+    const bool is_longest_outage = kind == SymptomKind::outage && number == 0;
+    if (is_longest_outage && is_less_than_blocked_call(result, *finding, client)) return std::nullopt;
     if (symptom.client.empty()) symptom.client = without_instance(finding->client);
     if (kind == SymptomKind::lag || kind == SymptomKind::latency) symptom.scope = finding->scope;
   }
@@ -101,46 +117,60 @@ std::optional<Symptom> symptom_of_kind(const Result& result, SymptomKind kind, s
   return with_listed_problem(result, std::move(symptom));
 }
 
-// A group's figures share `missing` and `twice` with pipelines. The most frequent reason stands for missing records.
-Figure explained_figure(const Result& result, Figure figure, const std::string& client) {
-  if ((figure == Figure::missing || figure == Figure::twice) && !highest_value(result, figure, client))
-    figure = figure == Figure::missing ? Figure::missing_records : Figure::processed_twice;
-  if (figure != Figure::missing_records) return figure;
+// The figure of the most frequent reason why records are missing in a group, or `missing_records` if there is none.
+Figure main_reason_for_missing_records(const Result& result, const std::string& client) {
+  Figure reason = Figure::missing_records;
   std::int64_t most = 0;
-  for (const FigureValue& value : figure_values(result))
-    if (is_missing_reason(value.figure) && (client.empty() || value.client == client) && value.amount > most) {
+  for (const FigureValue& value : figure_values(result)) {
+    const bool is_of_client = client.empty() || value.client == client;
+    if (is_missing_reason(value.figure) && is_of_client && value.amount > most) {
       most = value.amount;
-      figure = value.figure;
+      reason = value.figure;
     }
-  return figure;
+  }
+  return reason;
 }
 
-// Of the findings that sum up a lag or a latency, the one whose amount is nearest to the value decides the scope.
+// The figure to explain if the user asks for `asked`. The names of a pipeline's figures `missing` and `twice` also
+// stand for the corresponding figures of a group.
+Figure explained_figure(const Result& result, Figure asked, const std::string& client) {
+  if (asked == Figure::missing_records) return main_reason_for_missing_records(result, client);
+  if (asked != Figure::missing && asked != Figure::twice) return asked;
+  const bool pipeline_has_figure = highest_value(result, asked, client).has_value();
+  if (pipeline_has_figure) return asked;
+  return asked == Figure::twice ? Figure::processed_twice : main_reason_for_missing_records(result, client);
+}
+
+// The symptom for a figure of lag or latency. Its scope, such as the maximum or the p99, is that of the finding whose
+// amount is nearest to the figure's value.
 std::optional<Symptom> nearest_lag_or_latency(const Result& result, const FigureValue& value) {
-  const bool is_latency = row_of(value.figure).is_time();
+  const SymptomKind kind = row_of(value.figure).is_time() ? SymptomKind::latency : SymptomKind::lag;
   const auto distance = [&](const Finding& finding) { return std::abs(finding.amount - value.amount); };
   const Finding* nearest = nullptr;
   for (const Finding& finding : result.findings) {
-    const bool has_kind = is_latency ? finding.kind == SymptomKind::latency || finding.kind == SymptomKind::outage
-                                     : finding.kind == SymptomKind::lag;
-    const bool sums_up = finding.scope != Finding::Scope::incident && finding.only_for.empty();
-    if (!has_kind || !sums_up || !matches_client(finding.client, value.client)) continue;
+    // The analysis reports the maximum of a latency as an outage.
+    const bool has_kind = finding.kind == kind || (kind == SymptomKind::latency && finding.kind == SymptomKind::outage);
+    const bool sums_up_run = finding.scope != Finding::Scope::incident && finding.only_for.empty();
+    if (!has_kind || !sums_up_run || !matches_client(finding.client, value.client)) continue;
     if (nearest == nullptr || distance(finding) < distance(*nearest)) nearest = &finding;
   }
   if (nearest == nullptr) return std::nullopt;
-  return Symptom{
-      .kind = is_latency ? SymptomKind::latency : SymptomKind::lag, .client = value.client, .scope = nearest->scope};
+  return Symptom{.kind = kind, .client = value.client, .scope = nearest->scope};
 }
 
-// A group counts the records that were lost, failed or duplicated before they reached it, but their cause belongs to a
-// producer. The producers of its dead letters have the group's own name.
+// A symptom of the kind that the figure measures. A group counts the records that were lost, failed or duplicated
+// before they reached it, but the findings on those records belong to a producer.
 std::optional<Symptom> symptom_of_same_kind(const Result& result, Figure figure, const std::string& client) {
+  constexpr std::size_t kNoNumber = 0;
+  const std::string any_client;
   const SymptomKind kind = row_of(figure).why.value();
+  // Lost dead letters are the exception, because their producer has the group's own name.
   if (kind == SymptomKind::lost && figure != Figure::missing_dead_letter_lost)
-    return named_symptom(result, kind, 0, "");
-  std::optional<Symptom> own = named_symptom(result, kind, 0, client);
+    return named_symptom(result, kind, kNoNumber, any_client);
+  if (std::optional<Symptom> own = named_symptom(result, kind, kNoNumber, client)) return own;
   const bool may_be_of_producer = figure == Figure::missing_failed || figure == Figure::processed_twice;
-  return own || !may_be_of_producer ? own : named_symptom(result, kind, 0, "");
+  if (!may_be_of_producer) return std::nullopt;
+  return named_symptom(result, kind, kNoNumber, any_client);
 }
 
 std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kind, const std::string& client) {
@@ -150,11 +180,22 @@ std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kin
   return with_listed_problem(result, {.kind = kind, .client = finding->client, .scope = Finding::Scope::end_of_run});
 }
 
+// The most serious failed expectation that a finding explains. Otherwise a rejected admin request, and then the most
+// serious of the other failed expectations.
+std::optional<Symptom> failed_expectation(const Result& result, const std::string& client) {
+  const std::vector<Symptom> failed = failed_expectation_symptoms(result, client);
+  std::vector<Symptom> explained;
+  for (const Symptom& symptom : failed)
+    if (!symptom.expects_more && select(result, symptom).finding != nullptr) explained.push_back(symptom);
+  if (!explained.empty()) return most_serious_symptom(explained);
+  if (client.empty())
+    if (std::optional<Symptom> rejected = rejected_request_check(result)) return rejected;
+  return most_serious_symptom(failed);
+}
+
+// The symptom that `why` explains if the user names no subject.
 std::optional<Symptom> default_symptom(const Result& result, const std::string& client) {
-  std::optional<Symptom> failed = failed_expectation(result, client, true);
-  if (!failed && client.empty()) failed = rejected_request_check(result);
-  if (!failed) failed = failed_expectation(result, client, false);
-  if (failed) return failed;
+  if (std::optional<Symptom> failed = failed_expectation(result, client)) return failed;
   for (const Problem& problem : result.problems) {
     if (matches_client(problem.client, client)) return problem_symptom(result, problem);
     // A problem covers all instances of a client, and the user can ask about one of them.
@@ -182,16 +223,24 @@ std::optional<Symptom> asked_symptom(const Result& result, const WhySubject& sub
 
 std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
                                      const std::string& client) {
-  if (asked_kind == SymptomKind::controller)
-    return result.controller_outages.empty() || !client.empty() ? std::nullopt : std::optional{Symptom{asked_kind}};
+  if (asked_kind == SymptomKind::controller) {
+    // An outage of the controller belongs to no client.
+    if (result.controller_outages.empty() || !client.empty()) return std::nullopt;
+    return Symptom{.kind = asked_kind};
+  }
   for (const SymptomKind kind : meanings_of(asked_kind, number))
     if (std::optional<Symptom> symptom = symptom_of_kind(result, kind, number, client)) return symptom;
-  // The story also shows problems that the metric does not count, such as a long rebalance in which nothing pauses.
-  if (const Finding* finding = select(result, {asked_kind, client, number}).finding;
-      finding != nullptr && finding->weight > 0)
-    return Symptom{asked_kind, client.empty() ? without_instance(finding->client) : client, number};
-  const Problem* listed = number == 0 ? first_problem(result, asked_kind, client) : nullptr;
-  return listed == nullptr ? std::nullopt : std::optional{problem_symptom(result, *listed)};
+
+  // The key events also show problems that no figure counts, such as a long rebalance in which nothing pauses.
+  Symptom asked{.kind = asked_kind, .client = client, .number = number};
+  if (const Finding* finding = select(result, asked).finding; finding != nullptr && finding->weight > 0) {
+    if (client.empty()) asked.client = without_instance(finding->client);
+    return asked;
+  }
+
+  if (number != 0) return std::nullopt;
+  if (const Problem* listed = first_problem(result, asked_kind, client)) return problem_symptom(result, *listed);
+  return std::nullopt;
 }
 
 std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const std::string& client) {
@@ -204,7 +253,8 @@ std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const
   std::optional<Symptom> symptom;
   for (const Problem& problem : result.problems)
     if (problem.figure == value->figure && problem.client == value->client) symptom = problem_symptom(result, problem);
-  if (!symptom && row.section >= TableSection::lag) symptom = nearest_lag_or_latency(result, *value);
+  const bool may_be_lag_or_latency = row.section >= TableSection::lag;
+  if (!symptom && may_be_lag_or_latency) symptom = nearest_lag_or_latency(result, *value);
   if (!symptom) symptom = symptom_of_same_kind(result, figure, value->client);
   if (symptom) symptom->figure = figure;
   return symptom;
@@ -224,12 +274,13 @@ std::string most_affected_client(const Result& result, SymptomKind kind) {
   if (kind == SymptomKind::controller) return {};
   std::string most_affected;
   std::int64_t largest = 0;
-  const bool waits = kind == SymptomKind::outage || kind == SymptomKind::latency;
-  for (const auto& [client, value] : amounts_by_client(result, kind))
-    if (value > largest && !(waits && is_start_up_wait(result, client, Duration{value}))) {
-      most_affected = client;
-      largest = value;
-    }
+  const bool start_up_can_cause_it = kind == SymptomKind::outage || kind == SymptomKind::latency;
+  for (const auto& [client, value] : amounts_by_client(result, kind)) {
+    if (value <= largest) continue;
+    if (start_up_can_cause_it && is_start_up_wait(result, client, Duration{value})) continue;
+    most_affected = client;
+    largest = value;
+  }
   return most_affected;
 }
 

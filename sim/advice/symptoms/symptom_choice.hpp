@@ -8,16 +8,17 @@
 
 namespace kafkasim::sim {
 
-/// Returns nothing if the run does not have it. An empty `client` means any client. Without a subject, it is a failed
-/// expectation, or else the first of Result::problems.
+/// The symptom that the subject stands for. Returns nothing if the run does not have that symptom. An empty `client`
+/// means any client. An empty subject stands for a failed expectation, or else for the first of Result::problems.
 std::optional<Symptom> asked_symptom(const Result& result, const WhySubject& subject, const std::string& client);
 
-/// The same for a kind of symptom. `number` is as in WhySubject.
+/// The symptom that the name of a kind stands for. If the kind has not occurred, a related kind can answer, such as
+/// `failed` for `lost`. `number` is 2 for the second outage or pause of the run, and 0 for the longest.
 std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
                                      const std::string& client);
 
-/// The symptom behind the figure's highest value, or else the closest one. Returns nothing if the value is 0, or if the
-/// figure is no harm.
+/// The symptom behind the highest value of a figure of the summary. If Result::problems does not list the figure, a
+/// symptom of the same kind answers. Returns nothing if the value is 0, or if the figure measures no problem.
 std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const std::string& client);
 
 /// The symptom that stands for an entry of Result::problems. select() returns the finding of its largest part.

@@ -1,0 +1,14 @@
+// Chooses the costs of a change that an answer prints, and words them.
+#pragma once
+
+#include <vector>
+
+#include "sim/advice/symptoms/cost_list.hpp"
+
+namespace kafkasim::sim {
+
+/// States the most serious cost of each client. The whole run counts as one more client. After three statements, a last
+/// one gives the number of the remaining clients.
+std::vector<Message> cost_statements(std::vector<ChangeCost> costs, const Result& before, const Result& after);
+
+}  // namespace kafkasim::sim
