@@ -12,23 +12,60 @@
 namespace kafkasim::sim {
 namespace {
 
-// The indices of the remedies that get a whole run. Those that keep the guarantees come first.
-std::vector<std::size_t> remedies_to_confirm(const Result& before, const std::vector<Remedy>& remedies) {
-  constexpr std::uint64_t kEventsOfWholeRuns = 10'000'000;
-  const bool is_whole = !before.coverage || before.coverage->pauses.empty();
-  const std::uint64_t most = is_whole ? std::max<std::uint64_t>(1, kEventsOfWholeRuns / before.events) : 0;
+// Whether the original run is long enough, and a focused run can judge its scenario and its symptom.
+bool is_worth_focusing(const Reruns& whole) {
+  constexpr std::uint64_t kLongRunEvents = 1'000'000;
+  const Result& original = *whole.before;
+  if (original.events < kLongRunEvents || original.simulated < kLongRunTime) return false;
+  if (!focus_obstacle(*whole.scenario).reason.empty()) return false;
+  const ExpectationResult* const expectation = expectation_of(original, whole.symptom);
+  return expectation == nullptr || is_judged_by_focus(*whole.scenario, expectation->text, expectation->holds);
+}
+
+// Whether the focused baseline shows at least a quarter of the symptom's amount in the original run.
+bool focus_keeps_enough_of_symptom(const Symptom& focused, std::int64_t original_amount) {
+  return focused.metric && 4 * focused.baseline >= original_amount;
+}
+
+// Whether the focused baseline has paused the load, and has taken at most half of the original events.
+bool focus_saves_enough_events(const WhatIfRun& baseline, const Result& original) {
+  return !baseline.unfinished && !baseline.pauses.empty() && 2 * baseline.result.events <= original.events;
+}
+
+bool expectation_fails_in_baseline(const WhatIfRun& baseline, const Symptom& symptom) {
+  const ExpectationResult* const expectation = expectation_of(baseline.result, symptom);
+  return expectation != nullptr && !expectation->holds;
+}
+
+// The number of whole runs that the confirmation may take.
+std::size_t most_whole_runs(const Result& original) {
+  constexpr std::uint64_t kEventsOfAllWholeRuns = 10'000'000;
+  const bool was_focused = original.coverage && !original.coverage->pauses.empty();
+  if (was_focused) return 0;
+  return static_cast<std::size_t>(std::max<std::uint64_t>(1, kEventsOfAllWholeRuns / original.events));
+}
+
+// The indices of the remedies that get a whole run. The remedies that weaken no guarantee come first.
+std::vector<std::size_t> remedies_to_confirm(const Result& original, const std::vector<Remedy>& remedies) {
   std::vector<std::size_t> chosen;
-  for (const bool weakens : {false, true})
-    for (std::size_t i = 0; i < remedies.size() && chosen.size() < most; ++i)
-      if (remedies[i].removes_symptom() && remedies[i].proposal.weakens_guarantee() == weakens) chosen.push_back(i);
+  for (std::size_t i = 0; i < remedies.size(); ++i)
+    if (remedies[i].removes_symptom()) chosen.push_back(i);
+  std::ranges::stable_partition(chosen, [&](std::size_t i) { return !remedies[i].proposal.weakens_guarantee(); });
+  chosen.resize(std::min(chosen.size(), most_whole_runs(original)));
   return chosen;
 }
 
-// Only the focused runs have tried other seeds and targets.
+bool has_helped_in_focused_runs(const Remedy& remedy) {
+  return remedy.removes_symptom() || remedy.is<outcomes::CausesOtherSymptom>() ||
+         remedy.effect.trend == SymptomTrend::clear_gain;
+}
+
+// Combines the two results for one change. The whole run decides whether the change removes the symptom. If it does,
+// the focused runs decide how reliably, because only they have tried extra seeds and other targets.
 Remedy combined_remedy(Remedy whole, const Remedy& focused) {
   if (!whole.removes_symptom()) return whole;
-  const bool was_too_short = whole.confirmation.needed_run > Duration{};
-  whole.outcome = was_too_short ? outcomes::PreventsSometimes{} : focused.outcome;
+  const bool lacks_longer_run = whole.confirmation.needed_run > Duration{};
+  whole.outcome = lacks_longer_run ? outcomes::PreventsSometimes{} : focused.outcome;
   const SeedCounts& seeds = focused.confirmation.seeds;
   whole.confirmation.seeds = {.wanted = seeds.wanted, .tested = seeds.tested, .prevented = seeds.prevented};
   whole.confirmation.targets = focused.confirmation.targets;
@@ -39,49 +76,58 @@ Remedy combined_remedy(Remedy whole, const Remedy& focused) {
 
 void expect_first_change(Reruns& whole) {
   const Symptom& symptom = whole.symptom;
-  for (const Proposal& proposal : proposals_for(*whole.scenario, symptom.finding.value_or(Finding{}), symptom))
-    if (!proposal.is_already_set && !proposal.weakens_guarantee())
-      return whole.expect({whole.with(with_needed_removals(whole.plan, {proposal}).front())});
+  for (const Proposal& proposal : proposals_for(*whole.scenario, symptom.finding.value_or(Finding{}), symptom)) {
+    if (proposal.is_already_set || proposal.weakens_guarantee()) continue;
+    const Proposal runnable = with_needed_removals(whole.plan, {proposal}).front();
+    whole.expect({whole.with(runnable)});
+    return;
+  }
 }
 
 std::unique_ptr<Reruns> focused_reruns(Reruns& whole) {
-  constexpr std::uint64_t kLongRunEvents = 1'000'000;
-  const Result& run = *whole.before;
-  const Symptom& symptom = whole.symptom;
+  if (!is_worth_focusing(whole)) return nullptr;
+  // A whole run takes longer than several focused ones, so the first confirmation starts now.
+  if (!whole.plan.focus) expect_first_change(whole);
+
+  // Run the baseline. An empty list of pauses lets the run choose its pauses.
+  const Result& original = *whole.before;
   Scenario scenario = *whole.scenario;
-  if (run.events < kLongRunEvents || run.simulated < kLongRunTime || !focus_obstacle(scenario).reason.empty())
-    return nullptr;
-  const ExpectationResult* expected = expectation_of(run, symptom);
-  if (expected != nullptr && !is_judged_by_focus(scenario, expected->text, expected->holds)) return nullptr;
-  if (!whole.plan.focus) expect_first_change(whole);  // a whole run takes longer than several focused ones
   if (!scenario.focus) scenario.focus.emplace();
-  auto focused = std::make_unique<Reruns>(whole.plan, std::make_shared<const Scenario>(scenario), run, symptom);
+  auto focused =
+      std::make_unique<Reruns>(whole.plan, std::make_shared<const Scenario>(scenario), original, whole.symptom);
   focused->choose_metric();
-  if (expected == nullptr && (!focused->symptom.metric || 4 * focused->symptom.baseline < amount(run, symptom)))
+
+  // Check that the baseline can replace the original run.
+  const bool is_about_expectation = expectation_of(original, whole.symptom) != nullptr;
+  if (!is_about_expectation && !focus_keeps_enough_of_symptom(focused->symptom, amount(original, whole.symptom)))
     return nullptr;
   const WhatIfRun& baseline = *focused->get(focused->without_change());
-  if (baseline.unfinished || 2 * baseline.result.events > run.events || baseline.pauses.empty()) return nullptr;
-  if (const ExpectationResult* again = expectation_of(baseline.result, symptom);
-      expected != nullptr && (again == nullptr || again->holds))
-    return nullptr;
-  focused->plan.focus = scenario.focus = baseline.pauses;
+  if (!focus_saves_enough_events(baseline, original)) return nullptr;
+  if (is_about_expectation && !expectation_fails_in_baseline(baseline, whole.symptom)) return nullptr;
+
+  // All later focused reruns use the pauses of the baseline, and are compared with the baseline.
+  scenario.focus = baseline.pauses;
+  focused->plan.focus = baseline.pauses;
   focused->scenario = std::make_shared<const Scenario>(std::move(scenario));
   focused->before = &baseline.result;
-  whole.symptom = focused->symptom;
+  whole.symptom = focused->symptom;  // the whole runs use the same metric
   return focused;
 }
 
 void confirm_with_whole_runs(Reruns& whole, std::vector<Remedy>& remedies) {
-  for (Remedy& remedy : remedies)
-    remedy.confirmation.lacks_whole_run = remedy.removes_symptom() || remedy.is<outcomes::CausesOtherSymptom>() ||
-                                          remedy.effect.trend == SymptomTrend::clear_gain;
+  // The remedies that get a whole run are replaced below, and so lose this mark.
+  for (Remedy& remedy : remedies) remedy.confirmation.lacks_whole_run = has_helped_in_focused_runs(remedy);
+
   const std::vector<std::size_t> chosen = remedies_to_confirm(*whole.before, remedies);
   std::vector<Proposal> proposals;
   proposals.reserve(chosen.size());
   for (const std::size_t index : chosen) proposals.push_back(remedies[index].proposal);
-  whole.plan.extra_seeds = whole.plan.other_targets = 0;
+
+  // The focused runs have already tried the extra seeds and the other targets.
+  whole.plan.extra_seeds = 0;
+  whole.plan.other_targets = 0;
   AffectedSeeds seeds;
-  const std::vector<Remedy> confirmed = try_changes(whole, proposals, seeds);
+  const std::vector<Remedy> confirmed = try_changes(whole, proposals, seeds);  // in the order of `proposals`
   for (std::size_t i = 0; i < chosen.size(); ++i)
     remedies[chosen[i]] = combined_remedy(confirmed[i], remedies[chosen[i]]);
 }

@@ -1,4 +1,10 @@
-// The reruns of a long scenario leave out the load of its healthy times, as `run --focus` does.
+// The search for fixes in a long scenario has two steps, because a rerun with the full load is slow:
+// 1. Search with a reduced load. In a focused run, the producers pause while the cluster is healthy, as they do with
+//    `run --focus`. focused_reruns() prepares such reruns.
+// 2. Confirm with the full load. A run with the full load is called a whole run. confirm_with_whole_runs() gives one to
+//    the changes that have helped in step 1.
+//
+// In each function, `whole` is the Reruns object for the original run.
 #pragma once
 
 #include <chrono>
@@ -10,19 +16,24 @@
 
 namespace kafkasim::sim {
 
-/// The reruns of a shorter run are never focused.
+/// Focused reruns are used only if the original run has simulated at least this time.
 inline constexpr Duration kLongRunTime = std::chrono::minutes{3};
 
-/// Begins the rerun with the change that is most likely to need a confirmation.
+/// Prefetches the whole run that step 2 is most likely to need. It tests the first proposed change that is not already
+/// set and that weakens no guarantee.
 void expect_first_change(Reruns& whole);
 
-/// The reruns that are compared with a focused run instead of the whole one. They have their metric, and pause only
-/// where that run has. It is null if the whole run is short, if little can be left out, or if the rest does not show
-/// the symptom.
+/// Step 1. Makes a focused run without a change, called the baseline, and returns a Reruns object that compares its
+/// reruns with this baseline. These reruns pause the load only where the baseline did. The function also chooses the
+/// symptom's metric, for the returned object and for `whole`.
+///
+/// Returns null if the search must use whole runs: the original run is short, the scenario cannot be focused, the
+/// baseline saves too few events, or the baseline does not show the symptom.
 std::unique_ptr<Reruns> focused_reruns(Reruns& whole);
 
-/// Repeats the changes that have helped in focused reruns with the whole load, and corrects their outcomes. Those for
-/// which the budget does not suffice become unconfirmed, and so do all if `whole` is about a focused run itself.
+/// Step 2. Repeats the remedies that have removed the symptom with the full load, and corrects their outcomes. The
+/// number of whole runs is limited, and it is 0 if the original run was itself focused. A helpful remedy that gets no
+/// whole run is marked with `lacks_whole_run`.
 void confirm_with_whole_runs(Reruns& whole, std::vector<Remedy>& remedies);
 
 }  // namespace kafkasim::sim

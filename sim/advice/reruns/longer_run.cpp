@@ -11,53 +11,64 @@ Duration original_duration(const Reruns& reruns) {
   return std::max(reruns.before->traffic, reruns.scenario->duration.value_or(Duration{}));
 }
 
-// An expectation can accept a smaller gain than other fixes need, so the wait must also exceed that of the first rerun.
-std::optional<std::int64_t> returned_wait(const Symptom& symptom, const Remedy& remedy, const WhatIfRun& after) {
-  const bool has_returned = !is_reduced_enough(symptom, symptom.baseline, after.remaining) &&
-                            is_noticeably_more(remedy.effect.remaining, after.remaining);
-  return has_returned ? std::optional{after.remaining} : std::nullopt;
+// The factor by which the duration grows, for a limit that grows by the factor `growth`. If a run of that length takes
+// too many events, a shorter one is used. The shorter run cannot confirm the change, but it can still refute it.
+std::int64_t longer_run_factor(std::int64_t growth, const Result& original) {
+  constexpr std::int64_t kMostFactorToRefute = 12;
+  const auto factor_within_events = static_cast<std::int64_t>(kEventsOfLongerRun / (original.events + 1));
+  const std::int64_t affordable = std::max(kLeastFactorOfLongerRun, factor_within_events);
+  return growth <= affordable ? growth : std::min(affordable, kMostFactorToRefute);
 }
 
-// The records can return with another form of the problem, which the metric does not count. The run is `factor` times
-// as long as the original one.
-std::optional<std::int64_t> returned_records(const Symptom& symptom, const Result& before, const WhatIfRun& after,
+// The wait or the lag in the longer run, if the symptom has returned there. The value must also clearly exceed that of
+// the rerun with the normal duration, because an expectation may have accepted that value although it is still high.
+std::optional<std::int64_t> returned_wait(const Symptom& symptom, const Remedy& remedy, const WhatIfRun& longer) {
+  const bool has_returned = !is_reduced_enough(symptom, symptom.baseline, longer.remaining) &&
+                            is_noticeably_more(remedy.effect.remaining, longer.remaining);
+  return has_returned ? std::optional{longer.remaining} : std::nullopt;
+}
+
+// The number of affected records in the longer run, if the symptom has returned there. That run is `factor` times as
+// long as the original one.
+//
+// The records can return in a form that the symptom's metric does not count, so all records of the symptom's kind are
+// checked too. For example, the original run has 100 such records, and the metric counts 90. The other 10 have other
+// causes, which explain 40 records in a run of 4 times the length. If that run has 300, then 260 have returned.
+std::optional<std::int64_t> returned_records(const Symptom& symptom, const Result& original, const WhatIfRun& longer,
                                              std::int64_t factor) {
-  const std::int64_t other_causes =
-      std::max<std::int64_t>(0, amount(before, symptom.kind, symptom.client) - symptom.baseline);
-  const std::int64_t in_any_form = amount(after.result, symptom.kind, symptom.client) - other_causes * factor;
-  const std::int64_t left = symptom.expectation ? after.remaining : std::max(after.remaining, in_any_form);
-  return is_reduced_enough(symptom, symptom.baseline * factor, left) ? std::nullopt : std::optional{left};
+  const std::int64_t from_other_causes =
+      std::max<std::int64_t>(0, amount(original, symptom.kind, symptom.client) - symptom.baseline);
+  const std::int64_t in_any_form = amount(longer.result, symptom.kind, symptom.client) - from_other_causes * factor;
+  const std::int64_t returned = symptom.expectation ? longer.remaining : std::max(longer.remaining, in_any_form);
+  return is_reduced_enough(symptom, symptom.baseline * factor, returned) ? std::nullopt : std::optional{returned};
 }
 
 }  // namespace
 
-// If the whole factor takes too many events, a shorter run can still refute the change.
 std::optional<Rerun> longer_rerun(const Reruns& reruns, const Remedy& remedy) {
-  constexpr std::int64_t kFactorToRefute = 12;
-  const std::int64_t growth = remedy.proposal.growth;
-  if (!remedy.is<outcomes::Prevents>() || growth < 2 || reruns.symptom.baseline == 0) return std::nullopt;
-  const auto affordable =
-      std::max<std::int64_t>(2, static_cast<std::int64_t>(kEventsOfLongerRun / (reruns.before->events + 1)));
-  Rerun longer = reruns.with(remedy.proposal);
-  longer.duration = original_duration(reruns) * (growth <= affordable ? growth : std::min(affordable, kFactorToRefute));
-  return longer;
+  const bool raises_limit = remedy.proposal.growth > 1;
+  if (!remedy.is<outcomes::Prevents>() || !raises_limit || reruns.symptom.baseline == 0) return std::nullopt;
+  Rerun rerun = reruns.with(remedy.proposal);
+  rerun.duration = original_duration(reruns) * longer_run_factor(remedy.proposal.growth, *reruns.before);
+  return rerun;
 }
 
 void try_longer_run(Reruns& reruns, Remedy& remedy) {
-  const std::optional<Rerun> longer = longer_rerun(reruns, remedy);
-  if (!longer) return;
-  const WhatIfRun* const after = reruns.get(*longer);
-  const bool has_run = after != nullptr && !after->unfinished;
-  const std::int64_t factor = longer->duration / std::max<Duration>(original_duration(reruns), 1ms);
-  if (!has_run || factor < remedy.proposal.growth)
-    remedy.confirmation.needed_run = original_duration(reruns) * remedy.proposal.growth;
-  if (!has_run) return;
-  remedy.confirmation.longer_run = longer->duration;
+  const std::optional<Rerun> rerun = longer_rerun(reruns, remedy);
+  if (!rerun) return;
+  const WhatIfRun* const longer = reruns.get(*rerun);
+  const bool has_finished = longer != nullptr && !longer->unfinished;
+  const std::int64_t factor = rerun->duration / std::max<Duration>(original_duration(reruns), 1ms);
+  const bool can_confirm = has_finished && factor >= remedy.proposal.growth;
+  if (!can_confirm) remedy.confirmation.needed_run = original_duration(reruns) * remedy.proposal.growth;
+  if (!has_finished) return;
+  remedy.confirmation.longer_run = rerun->duration;
 
   const Symptom& symptom = reruns.symptom;
-  const std::optional<std::int64_t> returned = is_time(symptom.kind) || symptom.kind == SymptomKind::lag
-                                                   ? returned_wait(symptom, remedy, *after)
-                                                   : returned_records(symptom, *reruns.before, *after, factor);
+  const bool is_wait_or_lag = is_time(symptom.kind) || symptom.kind == SymptomKind::lag;
+  const std::optional<std::int64_t> returned = is_wait_or_lag
+                                                   ? returned_wait(symptom, remedy, *longer)
+                                                   : returned_records(symptom, *reruns.before, *longer, factor);
   if (!returned) return;
   remedy.outcome = outcomes::Postpones{};
   remedy.effect.remaining = *returned;

@@ -17,8 +17,9 @@ std::shared_ptr<const Scenario> rescheduled(const Scenario& scenario, std::size_
   return moved;
 }
 
-// How a run skips idle time depends on its next timeline entry. Runs with other entries cannot share that part.
-bool has_skipped(const Simulation& run) { return run.world().skipped > Duration{}; }
+// How a run skips idle time depends on the time of its next timeline entry. A snapshot after a skip is therefore of no
+// use for a run whose entry has another time.
+bool has_skipped_idle_time(const Simulation& run) { return run.world().skipped > Duration{}; }
 
 }  // namespace
 
@@ -38,23 +39,26 @@ void PrefixSnapshot::advance(Snapshot& snapshot, Instant at) {
   ObserverList observers;
   observers.add(snapshot.lag);
   snapshot.run.observe(&observers);
-  while (!has_skipped(snapshot.run) && snapshot.run.next_at() < at && snapshot.run.step()) {
-  }
+  while (!has_skipped_idle_time(snapshot.run) && snapshot.run.next_at() < at)
+    if (!snapshot.run.step()) break;
   snapshot.run.observe(nullptr);
 }
 
-PrefixSnapshot::Snapshot PrefixSnapshot::before(Instant at) {
-  const auto last = std::prev(snapshots_.upper_bound(at));
-  if (last->first == at) return last->second;
-  Snapshot snapshot = last->second;
+PrefixSnapshot::Snapshot PrefixSnapshot::copy_before(Instant at) {
+  const auto& [latest_time, latest_snapshot] = *std::prev(snapshots_.upper_bound(at));  // the latest one up to `at`
+  if (latest_time == at) return latest_snapshot;
+  Snapshot snapshot = latest_snapshot;
   advance(snapshot, at);
-  if (has_skipped(snapshot.run)) return snapshots_.begin()->second;
-  return snapshots_.emplace(at, std::move(snapshot)).first->second;
+  if (has_skipped_idle_time(snapshot.run)) return snapshots_.at(kStart);
+  snapshots_.emplace(at, std::move(snapshot));
+  return snapshots_.at(at);
 }
 
 WhatIfRun PrefixSnapshot::with_entry_at(std::size_t entry, Instant at, const Symptom& symptom) {
-  // The replication delay before a crash is at most twice the end of its range.
-  Snapshot snapshot = before(std::max(kStart, at - 2 * scenario_->cluster.host.replication_delay.high));
+  // A crash affects the run before it fires: for a short random delay, the broker no longer replicates the records that
+  // it acknowledges. That delay is at most twice the upper end of its configured range.
+  const Duration longest_delay = 2 * scenario_->cluster.host.replication_delay.high;
+  Snapshot snapshot = copy_before(std::max(kStart, at - longest_delay));
   snapshot.run.schedule_dormant_entry(rescheduled(*scenario_, entry, at - kStart), entry);
   return finish_what_if(snapshot.run, snapshot.lag, symptom, budget_);
 }

@@ -27,14 +27,14 @@ class PrefixSnapshot {
     Simulation run;
     LagMeter lag;
   };
-  /// Executes all events before `at`.
+  /// Executes all events before `at`, but stops as soon as the run has skipped idle time.
   static void advance(Snapshot& snapshot, Instant at);
-  /// A copy of the run just before `at`.
-  Snapshot before(Instant at);
+  /// A copy of the run just before `at`. If the run skips idle time before `at`, the copy is of its start instead.
+  Snapshot copy_before(Instant at);
 
   std::shared_ptr<const Scenario> scenario_;
   RunBudget budget_;
-  std::map<Instant, Snapshot> snapshots_;  // each has executed all events before its key
+  std::map<Instant, Snapshot> snapshots_;  // by time; a snapshot has executed all events before its time
 };
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,5 @@
 // Decides whether a rerun has prevented a symptom. Runs vary by chance, so each comparison has a margin.
+// In all functions, "before" refers to the run without the change, and "after" to the rerun with the change.
 #pragma once
 
 #include <cstdint>
@@ -12,28 +13,30 @@ namespace kafkasim::sim {
 
 /// The amount has grown by more than a quarter.
 bool is_noticeably_more(std::int64_t before, std::int64_t after);
-/// It has fallen by at least 5 %.
+/// The amount has fallen by at least 5 %.
 bool is_a_gain(std::int64_t before, std::int64_t after);
 /// A wait has fallen by more than a fifth, or a count by more than half.
 bool is_clearly_less(const Symptom& symptom, std::int64_t before, std::int64_t after);
-/// Lost or reordered records must be gone completely. 5 % of duplicates may remain. A wait must fall below half, and
-/// a latency or a lag below a quarter.
+/// Whether so little of the symptom remains that it counts as prevented. No lost record, reordered record or error may
+/// remain, but 5 % of the duplicates may. A latency or a lag must fall below a quarter, and another wait below half.
 bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::int64_t remaining);
 
-/// Whether the symptom is reduced enough in this run, or its expectation passes.
+/// Whether the symptom is reduced enough in the rerun. If the symptom is a failed expectation, that must pass instead.
 bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after);
-/// A group that receives no records shows no waits, but that is no improvement.
+/// Whether the symptom is a delay of a group that receives no records in the rerun. Such a group shows no waits, but
+/// that is no improvement.
 bool reads_nothing(const Symptom& symptom, const Result& after);
-/// The symptom is prevented, and the group still reads.
+/// Whether the symptom is prevented, and not merely because its group reads nothing.
 bool is_gone(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after);
 
-/// Whether the symptom is the longest wait of its client. A count of rebalances is none, and neither is a percentile.
+/// Whether the symptom is the longest wait of its client. It is false for a count of rebalances and for a percentile.
 bool is_longest_wait(const Symptom& symptom, const Result& before);
-/// For such a symptom: the wait of a group that the change has lengthened.
+/// The wait of a group that the change has lengthened. Returns nothing unless the symptom is a longest wait.
 std::optional<GroupWait> lengthened_wait(const Symptom& symptom, const Result& before, const Result& after);
-/// The records that have the same kind of problem in another way, which the symptom's metric does not count.
+/// The number of records that still have the symptom's kind of problem, in a form that the symptom's metric does not
+/// count. Returns nothing if the change has really reduced the problem.
 std::optional<SymptomAmount> other_form_of(const Symptom& symptom, const Result& before, const Result& after);
-/// Whether the rerun has one of these two, or a cost that outweighs the symptom.
+/// Whether the rerun has a lengthened wait, another form of the symptom, or a cost as serious as the symptom.
 bool keeps_a_problem(const Symptom& symptom, const Result& before, const Result& after);
 
 }  // namespace kafkasim::sim

@@ -1,3 +1,5 @@
+// The possible metrics have two sources: the figures of the run summary that count records (counting_figures()), and
+// the table kMetricRows. A candidate is kept only if it compiles for the scenario.
 #include "sim/advice/reruns/rerun_metric.hpp"
 
 #include <algorithm>
@@ -17,16 +19,17 @@ namespace {
 struct MetricRow {
   SymptomKind kind;
   std::string_view name;  // as in RerunMetric
-  /// A format for fmt. The partition, the topic and the error are those of the finding. {end} is a time scope for the
-  /// end of the traffic, if the finding is about that time.
+  /// The expression, as a format for fmt. {client} is the symptom's client. {partition}, {topic} and {error} come from
+  /// the finding. {end} is a time scope such as " at 30s" if the finding is about the end of the traffic, else empty.
   std::string_view call;
   FindingType finding{};  // if set, the only type that the row applies to
 };
 
-// The counts of a kind come from the table of figures. These rows add the metrics that are no figure, and those that
-// measure a wait or a lag from the first fault on. The rows of a kind are in the order of preference, and one that does
-// not fit the client is left out. The wait of a record ends with its processing, because a change can make poll()
-// return a record earlier that is then processed just as late.
+// The metrics that are not figures of the summary, and those that measure a wait or a lag from the first fault on. The
+// rows of a kind are in the order of preference.
+//
+// time_to_processed comes before first_delivery, because a change can make poll() return a record earlier although the
+// record is then processed just as late.
 constexpr MetricRow kMetricRows[] = {
     {SymptomKind::lost, "not_mirrored", "not_mirrored()"},
     {SymptomKind::failed, "lost_unacked", "lost_unacked({client})"},
@@ -76,47 +79,59 @@ constexpr MetricRow kMetricRows[] = {
     {SymptomKind::reassignment, "removing", "longest(count(removing({partition})) > 0)"},
 };
 
-// Returns nothing if the row does not apply, or if the finding lacks one of its arguments.
+bool metric_row_applies(const MetricRow& row, const Symptom& symptom, const Finding& finding) {
+  if (row.kind != symptom.kind) return false;
+  if (row.finding != FindingType::none && row.finding != finding.type()) return false;
+  // An expectation on the delivery time is measured by the delivery time, and not by the time until the processing.
+  const bool replaces_delivery_time = row.name == "time_to_processed" && row.finding != FindingType::processed_late;
+  return !(symptom.expectation && replaces_delivery_time);
+}
+
+// The name of the error or the exception that the finding reports. It is empty if the finding reports none.
+std::string error_named_by_finding(const Finding& finding) {
+  const MessageArgument* argument = finding.symptom.find("error");
+  if (argument == nullptr) argument = finding.symptom.find("exception");
+  if (argument == nullptr || argument->names.empty()) return "";
+  return argument->names.front();
+}
+
+// Fills in the row's placeholders. Returns nothing if the row does not apply, or if a placeholder has no value.
 std::optional<RerunMetric> metric_of_row(const MetricRow& row, const Symptom& symptom, const Finding& finding) {
-  if (row.kind != symptom.kind || (row.finding != FindingType::none && row.finding != finding.type()))
-    return std::nullopt;
-  // An expectation on the delivery has its own metric.
-  if (symptom.expectation && row.name == "time_to_processed" && row.finding != FindingType::processed_late)
-    return std::nullopt;
-  const MessageArgument* thrown =
-      finding.symptom.find(finding.symptom.find("error") != nullptr ? "error" : "exception");
-  const std::string error = thrown == nullptr || thrown->names.empty() ? "" : thrown->names.front();
+  if (!metric_row_applies(row, symptom, finding)) return std::nullopt;
+  const std::string error = error_named_by_finding(finding);
   const std::string partition = finding.partition_names.empty() ? "" : finding.partition_names.front();
-  const auto lacks = [&](std::string_view argument, const std::string& value) {
-    return value.empty() && row.call.contains(argument);
+  const auto lacks = [&](std::string_view placeholder, const std::string& value) {
+    return value.empty() && row.call.contains(placeholder);
   };
   if (lacks("{client}", symptom.client) || lacks("{partition}", partition) ||
       lacks("{topic}", finding.deciding_topic) || lacks("{error}", error))
     return std::nullopt;
   const std::string end = finding.scope == Finding::Scope::end_of_traffic ? " at " + written_time(finding.to) : "";
-  RerunMetric metric{
-      std::string{row.name},
+  const std::string call =
       fmt::format(fmt::runtime(row.call), fmt::arg("client", symptom.client), fmt::arg("partition", partition),
-                  fmt::arg("topic", finding.deciding_topic), fmt::arg("error", error), fmt::arg("end", end))};
-  // A finding that was made for another metric of the delivery is measured by that one, with the same arguments.
-  if (!finding.only_for.empty() && row.name == "first_delivery")
-    return RerunMetric{std::string{finding.only_for},
-                       std::string{finding.only_for} + metric.call.substr(row.name.size())};
-  return metric;
+                  fmt::arg("topic", finding.deciding_topic), fmt::arg("error", error), fmt::arg("end", end));
+  // A finding can be about another metric of the delivery, which `only_for` names. That metric gets the arguments of
+  // the row: for example, "first_delivery(billing, max)" becomes "end_to_end(billing, max)".
+  if (!finding.only_for.empty() && row.name == "first_delivery") {
+    const std::string other_metric{finding.only_for};
+    const std::string arguments = call.substr(row.name.size());
+    return RerunMetric{.name = other_metric, .call = other_metric + arguments};
+  }
+  return RerunMetric{.name = std::string{row.name}, .call = call};
 }
 
 RerunMetric metric_of_figure(Figure figure, const std::string& client) {
   std::string call = figure_call(figure, client);
-  return {call.substr(0, call.find('(')), std::move(call)};
+  return {.name = call.substr(0, call.find('(')), .call = std::move(call)};
 }
 
-bool is_valid(const RerunMetric& metric, const Scenario& scenario) {
+bool metric_compiles(const RerunMetric& metric, const Scenario& scenario) {
   std::vector<Diagnostic> problems;
-  return compile_shown({"", metric.expression(), {}}, scenario, problems).line() && !has_errors(problems);
+  return compile_shown(show_line_of(metric), scenario, problems).line() && !has_errors(problems);
 }
 
-// Whether a fault has stopped the topic's only producer inside a transaction. Its consumers then get no new records,
-// even if a change releases those of the transaction.
+// Whether a fault has stopped the topic's only producer inside a transaction. The consumers then get no new records,
+// even if a change releases the records of that transaction.
 bool has_lost_only_writer(const Scenario& scenario, const Finding& finding) {
   const auto writes = [&](const ProducerSpec& producer) {
     return std::ranges::contains(producer.topics, finding.deciding_topic);
@@ -125,22 +140,41 @@ bool has_lost_only_writer(const Scenario& scenario, const Finding& finding) {
          std::ranges::count_if(scenario.producers, writes) == 1;
 }
 
-// The figures that count the records of the symptom's kind. Those of a pipeline and the special ones come first.
+// The figures that count the records of the symptom's kind. The specific figures and those of a pipeline come first.
 std::vector<RerunMetric> counting_figures(const Symptom& symptom, const Finding& finding) {
-  // These are not the harm unless the finding is about them.
-  constexpr Figure kSpecial[] = {Figure::undercounted, Figure::overcounted, Figure::missed, Figure::out_of_key_order,
-                                 Figure::unfounded};
-  const bool counts = !is_time(symptom.kind) && symptom.kind != SymptomKind::lag;
-  const bool has_own_row = finding.type() == FindingType::key_order || finding.type() == FindingType::producer_order;
+  // A specific figure measures the symptom only if the finding explains that figure.
+  constexpr Figure kSpecificFigures[] = {Figure::undercounted, Figure::overcounted, Figure::missed,
+                                         Figure::out_of_key_order, Figure::unfounded};
+  const bool is_count = !is_time(symptom.kind) && symptom.kind != SymptomKind::lag;
+  const bool has_own_metric_row =
+      finding.type() == FindingType::key_order || finding.type() == FindingType::producer_order;
+  if (!is_count || has_own_metric_row) return {};
   std::vector<RerunMetric> metrics;
-  if (!counts || has_own_row) return metrics;
   for (const FigureRow& row : figure_rows()) {
-    // The records in flight at the end have not failed, so lost_unacked stands for those without a result.
-    if (row.why != symptom.kind || !row.is_problem() || row.figure == Figure::indeterminate) continue;
-    const bool is_special = std::ranges::contains(kSpecial, row.figure);
-    if (is_special && !is_explained_by(row.figure, finding.type())) continue;
-    const bool comes_first = is_special || row.has_role(ClientRole::pipeline);
+    if (row.why != symptom.kind || !row.is_problem()) continue;
+    // This figure includes the records in flight at the end, which have not failed. The row lost_unacked replaces it.
+    if (row.figure == Figure::indeterminate) continue;
+    const bool is_specific = std::ranges::contains(kSpecificFigures, row.figure);
+    if (is_specific && !is_explained_by(row.figure, finding.type())) continue;
+    const bool comes_first = is_specific || row.has_role(ClientRole::pipeline);
     metrics.insert(comes_first ? metrics.begin() : metrics.end(), metric_of_figure(row.figure, symptom.client));
+  }
+  return metrics;
+}
+
+// The metrics of kMetricRows. Each is limited to the measured period, unless that metric accepts no time scope.
+std::vector<RerunMetric> metrics_from_rows(const Scenario& scenario, const Symptom& symptom, const Finding& finding,
+                                           Span period) {
+  const bool is_whole_run = period.begin < kStart + 1ms && period.end == kNever;  // a scope has whole milliseconds
+  std::vector<RerunMetric> metrics;
+  for (const MetricRow& row : kMetricRows) {
+    const std::optional<RerunMetric> unscoped = metric_of_row(row, symptom, finding);
+    if (!unscoped) continue;
+    const RerunMetric scoped{.name = unscoped->name, .call = unscoped->call, .period = period};
+    if (!is_whole_run && metric_compiles(scoped, scenario))
+      metrics.push_back(scoped);
+    else if (metric_compiles(*unscoped, scenario))
+      metrics.push_back(*unscoped);
   }
   return metrics;
 }
@@ -148,13 +182,16 @@ std::vector<RerunMetric> counting_figures(const Symptom& symptom, const Finding&
 // How well the value of a metric shows the symptom, from the worst to the best.
 enum class MetricFit : std::uint8_t { none, small_part, most_of_finding, whole_finding, whole_symptom };
 
-// `total` is the amount in the headline, and `of_finding` the part of it that the finding explains.
+// `total` is the amount of the symptom, and `of_finding` is the part of it that the finding explains. For example, with
+// 100 lost records of which the finding explains 80, the values 100, 80, 40 and 10 have the fits from the best down.
 MetricFit fit_of(std::int64_t value, SymptomKind kind, std::int64_t total, std::int64_t of_finding) {
   if (value <= 0) return MetricFit::none;
-  const bool is_count = !is_time(kind) && (kind != SymptomKind::lag || of_finding != total);
-  if (is_count && value == total) return MetricFit::whole_symptom;
-  if (is_count && value == of_finding) return MetricFit::whole_finding;
-  if (2 * value >= of_finding) return MetricFit::most_of_finding;
+  // An exact match ranks higher only for a count. A lag is treated as one only if the finding has another amount.
+  const bool prefers_exact_match = kind == SymptomKind::lag ? of_finding != total : !is_time(kind);
+  if (prefers_exact_match && value == total) return MetricFit::whole_symptom;
+  if (prefers_exact_match && value == of_finding) return MetricFit::whole_finding;
+  const bool is_at_least_half = 2 * value >= of_finding;
+  if (is_at_least_half) return MetricFit::most_of_finding;
   return is_time(kind) ? MetricFit::none : MetricFit::small_part;  // a much shorter time is another wait
 }
 
@@ -165,57 +202,58 @@ std::vector<RerunMetric> possible_metrics(const Scenario& scenario, const Result
   if (symptom.figure == Figure::at_risk) return {metric_of_figure(symptom.figure, symptom.client)};
   const Finding finding = symptom.finding.value_or(Finding{});
   std::vector<RerunMetric> metrics = counting_figures(symptom, finding);
-  if (symptom.kind == SymptomKind::outage && symptom.number == 0 && has_lost_only_writer(scenario, finding))
-    metrics.push_back({"gap", "gap(" + symptom.client + "/1)"});
-  std::erase_if(metrics, [&](const RerunMetric& metric) { return !is_valid(metric, scenario); });
+  const bool is_longest_outage = symptom.kind == SymptomKind::outage && symptom.number == 0;
+  if (is_longest_outage && has_lost_only_writer(scenario, finding))
+    metrics.push_back({.name = "gap", .call = "gap(" + symptom.client + "/1)"});  // of the group's first member
+  std::erase_if(metrics, [&](const RerunMetric& metric) { return !metric_compiles(metric, scenario); });
 
   const Span period = measured_period(scenario, result, symptom);
-  const bool is_whole_run = period.begin < kStart + 1ms && period.end == kNever;
-  for (const MetricRow& row : kMetricRows) {
-    const std::optional<RerunMetric> whole = metric_of_row(row, symptom, finding);
-    if (!whole) continue;
-    // Not every metric has a time scope.
-    if (const RerunMetric scoped{whole->name, whole->call, period}; !is_whole_run && is_valid(scoped, scenario))
-      metrics.push_back(scoped);
-    else if (is_valid(*whole, scenario))
-      metrics.push_back(*whole);
-  }
+  for (RerunMetric& metric : metrics_from_rows(scenario, symptom, finding, period))
+    metrics.push_back(std::move(metric));
   return metrics;
 }
 
 Instant first_fixed_fault(const Scenario& scenario, const Result& result, const Symptom& symptom) {
   if (!symptom.finding) return kNever;
   Instant first = kNever;
-  bool is_fixed = false;
+  bool has_fixed_time = false;
   for (const std::size_t entry : symptom.finding->entries)
     if (const Instant at = result.timeline.at(entry).at.value_or(kNever); at < first) {
       first = at;
-      is_fixed = scenario.timeline[entry].when.kind == When::Kind::at;
+      has_fixed_time = scenario.timeline[entry].when.kind == When::Kind::at;
     }
-  return is_fixed ? first : kNever;
+  return has_fixed_time ? first : kNever;
 }
 
-void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun& run, const Result& result,
+void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun& unchanged, const Result& original,
                         Symptom& symptom) {
-  symptom.fault_targets = run.fault_targets;
-  const std::int64_t total = amount(result, symptom);
+  symptom.fault_targets = unchanged.fault_targets;
+  symptom.counts_processing = false;
+  const std::int64_t total = amount(original, symptom);
   const std::int64_t of_finding = symptom.finding ? symptom.finding->amount : total;
-  MetricFit best = MetricFit::none;
+  MetricFit best_fit = MetricFit::none;
   for (const RerunMetric& metric : metrics) {
-    const std::int64_t value = shown_number(run.result, metric.expression()).value_or(0);
+    const std::int64_t value = shown_number(unchanged.result, metric.expression()).value_or(0);
+    // A redelivery is a problem only if its record was already processed. If there are such records, processed_again
+    // therefore replaces redelivered as the final choice, even if it fits worse.
+    if (symptom.metric.name == "redelivered" && metric.name == "processed_again" && value > 0) {
+      symptom.metric = metric;
+      symptom.baseline = value;
+      symptom.counts_processing = true;
+      return;
+    }
     const MetricFit fit = fit_of(value, symptom.kind, total, of_finding);
-    // A redelivery does harm only if its record was already processed.
-    symptom.counts_processing = value > 0 && symptom.metric.name == "redelivered" && metric.name == "processed_again";
-    if (fit <= best && !symptom.counts_processing) continue;
-    best = fit;
+    if (fit <= best_fit) continue;
+    best_fit = fit;
     symptom.metric = metric;
     symptom.baseline = value;
-    if (symptom.counts_processing) return;
   }
 }
 
+ShowLine show_line_of(const RerunMetric& metric) { return {.label = "", .text = metric.expression(), .place = {}}; }
+
 std::shared_ptr<const Scenario> showing_metric(Scenario scenario, const Symptom& symptom) {
-  if (symptom.metric) scenario.show.push_back({"", symptom.metric.expression(), {}});
+  if (symptom.metric) scenario.show.push_back(show_line_of(symptom.metric));
   return std::make_shared<const Scenario>(std::move(scenario));
 }
 

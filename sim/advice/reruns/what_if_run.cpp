@@ -13,6 +13,22 @@
 #include "sim/run/world/observers.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+bool is_within_run_budget(const Simulation& simulation, const RunBudget& budget) {
+  const bool is_cancelled = budget.is_cancelled != nullptr && *budget.is_cancelled;
+  return simulation.events() < budget.events && !is_cancelled;
+}
+
+// Executes the events before `end`, or all events if `end` is kNever. It stops early if the budget is used up.
+void simulate_within_budget(Simulation& simulation, Instant end, const RunBudget& budget) {
+  while (is_within_run_budget(simulation, budget)) {
+    if (end != kNever && simulation.next_at() >= end) return;
+    if (!simulation.step()) return;
+  }
+}
+
+}  // namespace
 
 std::optional<std::int64_t> shown_number(const Result& result, const std::string& expression) {
   for (const ShownValue& shown : result.shown)
@@ -24,7 +40,7 @@ std::optional<std::int64_t> shown_number(const Result& result, const std::string
 void read_metric(WhatIfRun& run, const Symptom& symptom) {
   if (!symptom.metric) return;
   const std::optional<std::int64_t> value = shown_number(run.result, symptom.metric.expression());
-  run.unfinished = run.unfinished || (!value && !symptom.expectation);
+  if (!value && !symptom.expectation) run.unfinished = true;
   run.remaining = value.value_or(0);
 }
 
@@ -44,28 +60,24 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   observers.add(lag);
   simulation.observe(&observers);
   simulation.end_timeline_by(budget.timeline_ends_by);
-  HostRoles roles;
-  const auto run_until = [&](Instant end) {
-    while (simulation.events() < budget.events && (budget.is_cancelled == nullptr || !*budget.is_cancelled) &&
-           (end == kNever || simulation.next_at() < end) && simulation.step()) {
-    }
-  };
+  HostRoles roles_before_fault;
   try {
     if (symptom.first_fault != kNever) {
-      run_until(symptom.first_fault);
-      roles = host_roles(simulation.view());
+      simulate_within_budget(simulation, symptom.first_fault, budget);
+      roles_before_fault = host_roles(simulation.view());
     }
-    run_until(kNever);
+    simulate_within_budget(simulation, kNever, budget);
   } catch (const RunStopped& stopped) {
+    // An interrupt or a timeout ends the whole command. Any other reason ends only this run.
     if (stopped.reason() == StopReason::interrupt || stopped.reason() == StopReason::timeout) throw;
   }
   simulation.observe(nullptr);
   if (!simulation.over()) return {.result = {}, .unfinished = true};
   const View view = simulation.view();
   Verdict verdict = judge(view);
-  WhatIfRun run{make_result(simulation, verdict, lag)};
+  WhatIfRun run{.result = make_result(simulation, verdict, lag)};
   run.pauses = simulation.focus().pauses();
-  run.fault_targets = fault_targets(view.scenario(), run.result, symptom, roles);
+  run.fault_targets = fault_targets(view.scenario(), run.result, symptom, roles_before_fault);
   read_metric(run, symptom);
   return run;
 }
