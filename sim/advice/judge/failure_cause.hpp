@@ -9,7 +9,8 @@
 
 namespace kafkasim::sim {
 
-/// The cause that the summary gives for the measured problem. It is empty if the run proves none.
+/// The sentences with which the run's summary explains the problem that the expectation measures. The text is empty if
+/// the run proves no cause. `expectation` is an index into Result::expectations.
 std::string failure_cause(const Scenario& scenario, const Result& result, std::size_t expectation);
 
 }  // namespace kafkasim::sim

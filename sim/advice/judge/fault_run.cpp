@@ -14,44 +14,95 @@
 namespace kafkasim::sim {
 namespace {
 
-// A harmless entry, such as `thaw`, may have nothing to do if another entry disturbs the run.
+// The settle phase, which follows the traffic, ends all faults. A fault that begins when the traffic ends is therefore
+// ended at once.
+bool begins_at_end_of_traffic(const Scenario& variant, const EntryResult& entry) {
+  return entry.outcome == EntryOutcome::shortened && variant.duration && entry.at == kStart + *variant.duration;
+}
+
+// The timeline entries that should disturb the run, and do not. A harmless entry, such as `thaw`, may have nothing to
+// do. Such entries are returned only if the timeline has no other entry that is idle or has an effect.
 std::set<std::size_t> idle_entries(const Scenario& variant, const Result& result) {
-  std::set<std::size_t> idle, harmless;
-  bool has_effect = false;
+  std::set<std::size_t> idle, idle_but_harmless;
+  bool any_entry_has_effect = false;
   for (std::size_t i = 0; i < result.timeline.size(); ++i) {
     const EntryResult& entry = result.timeline[i];
     const Verb& verb = variant.timeline[i].verb();
     if (verb.only_observes) continue;
-    // The settle phase ends a fault at once if it begins when the traffic ends.
-    const bool is_late =
-        entry.outcome == EntryOutcome::shortened && variant.duration && entry.at == kStart + *variant.duration;
-    if (entry.outcome == EntryOutcome::never_ran || is_late)
+    const bool comes_too_late = entry.outcome == EntryOutcome::never_ran || begins_at_end_of_traffic(variant, entry);
+    const bool changes_nothing = entry.outcome == EntryOutcome::no_target || entry.outcome == EntryOutcome::no_effect;
+    if (changes_nothing && verb.harmless)
+      idle_but_harmless.insert(i);
+    else if (changes_nothing || comes_too_late)
       idle.insert(i);
-    else if (entry.outcome == EntryOutcome::no_target || entry.outcome == EntryOutcome::no_effect)
-      (verb.harmless ? harmless : idle).insert(i);
     else
-      has_effect = true;
+      any_entry_has_effect = true;
   }
-  return idle.empty() && !has_effect ? harmless : idle;
+  return idle.empty() && !any_entry_has_effect ? idle_but_harmless : idle;
 }
 
+// Counts the records that fail with TRANSACTION_ABORTED. Each client library has its own name for that error.
 std::map<std::string, std::int64_t> aborted_unsent(const Scenario& variant, const Result& result) {
-  std::map<std::string, ClientKind> kinds;
+  std::map<std::string, ClientKind> library_of_producer;
   for (const ProducerSpec& producer : variant.producers)
-    if (!producer.transactional_id.empty()) kinds[producer.name] = producer.config.client.kind;
+    if (!producer.transactional_id.empty()) library_of_producer[producer.name] = producer.config.client.kind;
   std::map<std::string, std::int64_t> records;
   for (const auto& [name, figures] : result.records) {
-    if (!kinds.contains(name)) continue;
-    const std::string exception{reported_name(kinds.at(name), ErrorCode::TRANSACTION_ABORTED)};
+    if (!library_of_producer.contains(name)) continue;
+    const std::string exception{reported_name(library_of_producer.at(name), ErrorCode::TRANSACTION_ABORTED)};
     if (figures.exceptions.contains(exception)) records[without_instance(name)] += figures.exceptions.at(exception);
   }
   return records;
 }
 
+bool is_latency_breakdown(const FigureValue& value) {
+  const FigureRow& row = row_of(value.figure);
+  return row.section == TableSection::latency && row.kind == RowKind::part;
+}
+
+// The measured value if the check is an upper bound, such as `lost <= 10`. Otherwise it is 0.
 std::int64_t value_above_bound(const ExpectationResult& check) {
   const std::shared_ptr<const Line>& line = check.condition;
   const bool is_bound = line && (line->comparison.op == Operator::less || line->comparison.op == Operator::less_equal);
   return is_bound && check.measured.is_number() ? check.measured.number / check.measured.divisor : 0;
+}
+
+// The goals whose lines of Scenario::expect have given this result. There are none for a check inside the timeline.
+std::vector<std::size_t> goals_of_check(const Scenario& variant, const JudgedGoals& goals,
+                                        const ExpectationResult& check) {
+  std::vector<std::size_t> found;
+  for (std::size_t line = 0; line < variant.expect.size(); ++line)
+    if (variant.expect[line].place.line == check.line && variant.expect[line].text == check.text)
+      found.push_back(goals.of_lines[line]);
+  return found;
+}
+
+FailedCondition failed_timeline_check(const ExpectationResult& check, std::size_t goal, const std::string& measured) {
+  const std::string place = check.line > 0 ? "in line " + std::to_string(check.line) : check.text;
+  return {.goal = goal,
+          .condition = check.text,
+          .measured = "The check " + place + " fails. " + measured,
+          .parsed = check.condition};
+}
+
+std::vector<FailedCondition> failed_goal_conditions(const Scenario& variant, const Result& result,
+                                                    const JudgedGoals& goals, bool explains) {
+  std::vector<FailedCondition> failures;
+  for (std::size_t i = 0; i < result.expectations.size(); ++i) {
+    const ExpectationResult& check = result.expectations[i];
+    if (check.holds) continue;
+    const std::string measured = measured_text(result, check);
+    const std::vector<std::size_t> failed_goals = goals_of_check(variant, goals, check);
+    if (failed_goals.empty()) failures.push_back(failed_timeline_check(check, goals.of_timeline, measured));
+    for (const std::size_t goal : failed_goals)
+      failures.push_back({.goal = goal,
+                          .condition = check.text,
+                          .measured = measured,
+                          .cause = explains ? failure_cause(variant, result, i) : "",
+                          .excess = value_above_bound(check),
+                          .parsed = check.condition});
+  }
+  return failures;
 }
 
 }  // namespace
@@ -66,37 +117,30 @@ FaultRun run_fault(const Scenario& variant, std::uint64_t seed, const JudgedGoal
   watch.observer = observer;
   watch.go_on = [&](std::uint64_t, Instant now) { return host.go_on(now); };
   const std::optional<Result> result = run_scenario(scenario, watch);
-  if (!result) return {false, explains, seed};
-  FaultRun run{true, explains, seed, {}, figure_values(*result), result->warnings, idle_entries(variant, *result)};
-  run.aborted_unsent = aborted_unsent(variant, *result);
+  if (!result) return {.is_finished = false, .is_explained = explains, .seed = seed};
+
+  FaultRun run{.is_finished = true,
+               .is_explained = explains,
+               .seed = seed,
+               .failures = failed_goal_conditions(variant, *result, goals, explains),
+               .figures = figure_values(*result),
+               .warnings = result->warnings,
+               .idle_entries = idle_entries(variant, *result),
+               .aborted_unsent = aborted_unsent(variant, *result)};
   // A run without an explanation does not measure the parts of the latency.
-  std::erase_if(run.figures, [&](const FigureValue& value) {
-    return !explains && row_of(value.figure).section == TableSection::latency &&
-           row_of(value.figure).kind == RowKind::part;
-  });
-  for (std::size_t i = 0; i < result->expectations.size(); ++i) {
-    const ExpectationResult& check = result->expectations[i];
-    if (check.holds) continue;
-    const std::string measured = measured_text(*result, check);
-    const std::size_t earlier = run.failures.size();
-    for (std::size_t line = 0; line < variant.expect.size(); ++line)
-      if (variant.expect[line].place.line == check.line && variant.expect[line].text == check.text)
-        run.failures.push_back({goals.of_lines[line], check.text, measured,
-                                explains ? failure_cause(variant, *result, i) : "", value_above_bound(check),
-                                check.condition});
-    if (run.failures.size() > earlier) continue;
-    const std::string place = check.line > 0 ? "in line " + std::to_string(check.line) : check.text;
-    run.failures.push_back(
-        {goals.of_timeline, check.text, "The check " + place + " fails. " + measured, "", 0, check.condition});
-  }
+  if (!explains) std::erase_if(run.figures, is_latency_breakdown);
   return run;
 }
 
 void GoalCell::add(const FaultRun& run, std::size_t goal) {
-  const auto failure =
-      std::ranges::find_if(run.failures, [&](const FailedCondition& failed) { return failed.goal == goal; });
-  if (failure != run.failures.end() && failed_seeds++ == 0)
-    *this = {true, 1, run.seed, failure->measured, failure->cause};
+  const auto failure = std::ranges::find(run.failures, goal, &FailedCondition::goal);
+  if (failure == run.failures.end()) return;
+  ++failed_seeds;
+  if (failed_seeds > 1) return;
+  is_checked = true;
+  seed = run.seed;
+  measured = failure->measured;
+  cause = failure->cause;
 }
 
 bool GoalRow::holds() const {

@@ -8,14 +8,14 @@
 
 namespace kafkasim::sim {
 
-/// The first metric of an expression, or else its first operand.
+/// The leftmost operand of an expression, which is usually a metric. For `max(lag(billing))`, it is `lag(billing)`.
 const Expression& first_metric(const Expression& expression);
 
-/// The first word of the metric's first argument, such as its client. It is empty without arguments.
+/// The first word of the metric's first argument, such as its client. The word is empty if there are no arguments.
 std::string metric_subject(const Expression& metric);
 
-/// Such as "Acknowledged, then lost (producer checkout): 280." It uses the summary's name of a figure only if that
-/// figure has the same value.
+/// A sentence with the measured value, such as "Acknowledged, then lost (producer checkout): 280." The sentence uses
+/// the label of a figure in the run's summary only if that figure has the same value as the check.
 std::string measured_text(const Result& result, const ExpectationResult& check);
 
 }  // namespace kafkasim::sim

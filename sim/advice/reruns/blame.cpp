@@ -3,17 +3,18 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/advice/reruns/blame_report.hpp"
 #include "sim/advice/reruns/prevention.hpp"
 #include "sim/advice/symptoms/run_totals.hpp"
 #include "sim/advice/symptoms/timeline_entries.hpp"
-#include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 // Whether two values of a metric differ by more than 2 %.
 bool metric_moves(std::int64_t before, std::int64_t after) {
-  return std::abs(after - before) > std::max(before, after) / 50;
+  constexpr std::int64_t kNoiseDivisor = 50;
+  return std::abs(after - before) > std::max(before, after) / kNoiseDivisor;
 }
 
 // Keeps the outcome of each set of entries, so that no run is repeated.
@@ -33,149 +34,99 @@ class KnownTrials {
   std::map<EntrySet, EntryTrial> trials_;
 };
 
-// Looks for other entries that hide the effect of this one.
-void find_masking_entries(const Finding& finding, const std::vector<std::size_t>& suspects, KnownTrials& trials,
-                          EntryEffect& effect) {
+// The sets of entries that may mask the effect of `entry`, in the order in which they are tried: each other suspect,
+// all other blamed entries, and all other suspects.
+std::vector<EntrySet> masking_candidates(std::size_t entry, const Finding& finding,
+                                         const std::vector<std::size_t>& suspects) {
+  EntrySet other_blamed = finding.entries;
+  other_blamed.erase(entry);
+  EntrySet other_suspects{suspects.begin(), suspects.end()};
+  other_suspects.erase(entry);
+
   std::vector<EntrySet> candidates;
-  EntrySet blamed = finding.entries, all{suspects.begin(), suspects.end()};
-  for (EntrySet* entries : {&blamed, &all}) entries->erase(effect.entry);
-  for (const std::size_t other : suspects)
-    if (other != effect.entry) candidates.push_back({other});
-  if (blamed.size() > 1) candidates.push_back(blamed);
-  if (all.size() > 1 && all != blamed) candidates.push_back(all);
+  for (const std::size_t suspect : suspects)
+    if (suspect != entry) candidates.push_back({suspect});
+  if (other_blamed.size() > 1) candidates.push_back(other_blamed);
+  if (other_suspects.size() > 1 && other_suspects != other_blamed) candidates.push_back(other_suspects);
+  return candidates;
+}
+
+// Looks for a candidate in whose absence the entry does raise the metric, and records the first one in `effect`.
+void find_masking_entries(const std::vector<EntrySet>& candidates, KnownTrials& trials, EntryEffect& effect) {
   for (const EntrySet& others : candidates) {
-    EntrySet both = others;
-    both.insert(effect.entry);
-    trials.run({others, both});
-    const EntryTrial &with_it = trials.at(others), &without_it = trials.at(both);
-    if (!with_it.remaining || !without_it.remaining) {
+    EntrySet others_and_entry = others;
+    others_and_entry.insert(effect.entry);
+    trials.run({others, others_and_entry});
+    const std::optional<std::int64_t> with_entry = trials.at(others).remaining;
+    const std::optional<std::int64_t> without_entry = trials.at(others_and_entry).remaining;
+    if (!with_entry || !without_entry) {
       effect.kind = EntryEffect::Kind::unknown;
-    } else if (*without_it.remaining < *with_it.remaining && metric_moves(*with_it.remaining, *without_it.remaining)) {
-      effect = {EntryEffect::Kind::moves_masked, effect.entry, others, without_it, effect.alone};
+    } else if (*without_entry < *with_entry && metric_moves(*with_entry, *without_entry)) {
+      effect.kind = EntryEffect::Kind::moves_masked;
+      effect.others = others;
+      effect.trial = trials.at(others_and_entry);
       return;
     }
   }
 }
 
-// Turns the effects into sentences, and names the entries that matter. Each fault gets a sentence if any entry does,
-// because one fault alone would be read as the only cause.
-class BlameReport {
- public:
-  BlameReport(const Scenario& scenario, const Symptom& symptom, const Finding& finding)
-      : scenario_{scenario}, symptom_{symptom}, finding_{finding}, baseline_{symptom.baseline} {}
+EntryEffect::Kind single_effect_kind(const EntryTrial& trial, std::int64_t baseline) {
+  if (!trial.remaining) return EntryEffect::Kind::unknown;
+  const bool moves = trial.removes_symptom || metric_moves(baseline, *trial.remaining);
+  return moves ? EntryEffect::Kind::moves : EntryEffect::Kind::none;
+}
 
-  Blame of(const std::vector<EntryEffect>& effects) {
-    for (const EntryEffect& effect : effects) add(effect);
-    if (!sufficient_.empty())
-      blame_.statements.insert(blame_.statements.begin(),
-                               about(sufficient_.size() == 1 ? "why.needs" : "why.needs-each", sufficient_));
-    if (lacks_a_fault_) return {std::move(blame_.needed), {}, {}};
-    if (blame_.statements.empty() && joint_.empty()) return std::move(blame_);
-    for (const Message& statement : other_faults_) blame_.statements.push_back(statement);
-    for (const Message& statement : joint_) blame_.statements.push_back(statement);
-    return std::move(blame_);
-  }
-
- private:
-  std::vector<std::string> texts(const EntrySet& entries) const {
-    std::vector<std::string> names;
-    for (const std::size_t entry : entries) names.push_back(entry_text(scenario_, scenario_.timeline[entry]));
-    return names;
-  }
-
-  Message about(std::string_view id, const EntrySet& entries) const {
-    std::vector<std::string> names;
-    for (const std::size_t entry : entries) names.push_back(entry_name(scenario_, scenario_.timeline[entry]));
-    return {id, {{"entries", texts(entries)}, {"names", names}}};
-  }
-
-  // The answer states a failed expectation with its own value, so the reruns do too.
-  Message value_without(std::string_view id, const EntrySet& entries, const EntryTrial& trial) const {
-    const Message left = amount_message(symptom_.kind, *trial.remaining);
-    return about(id, entries)
-        .set({"metric", symptom_.metric.expression()})
-        .set({"before", amount_message(symptom_.kind, baseline_)})
-        .set({"left", left})
-        .set({"value", trial.expectation_value.empty() ? left.text() : trial.expectation_value});
-  }
-
-  void add(const EntryEffect& effect) {
-    const bool blamed = finding_.entries.contains(effect.entry);
-    const bool is_fault = scenario_.timeline[effect.entry].verb().fault;
-    const EntryTrial& trial = effect.alone;
-    if (!trial.remaining) lacks_a_fault_ = lacks_a_fault_ || blamed || is_fault;
-    if (!trial.remaining || (!blamed && !is_fault && trial.has_side_effects)) return;
-    if (is_fault && trial.is_similar) blame_.without_effect.insert(effect.entry);
-    const EntrySet alone{effect.entry};
-    if (effect.kind == EntryEffect::Kind::moves_masked && *effect.trial.remaining < baseline_) {
-      EntrySet entries = effect.others;
-      entries.insert(effect.entry);
-      if (reported_.insert(entries).second)
-        joint_.push_back(value_without("why.together", entries, effect.trial).set({"entry", texts(alone)}));
-    }
-    if (trial.removes_symptom && !trial.has_side_effects) blame_.needed.push_back(texts(alone).front());
-    // Any change of a run moves a count a little, so an entry that is not blamed must do more.
-    const std::int64_t notable = is_time(symptom_.kind) ? baseline_ / 5 : baseline_ / 2;
-    const bool has_value = symptom_.metric || !trial.expectation_value.empty();
-    if (symptom_.expectation ? trial.removes_symptom : *trial.remaining == 0)
-      sufficient_.insert(effect.entry);
-    else if (effect.kind == EntryEffect::Kind::moves && baseline_ - *trial.remaining > (blamed ? 0 : notable))
-      blame_.statements.push_back(value_without("why.falls", alone, trial));
-    else if (effect.kind == EntryEffect::Kind::none && blamed && symptom_.metric)
-      blame_.statements.push_back(value_without("why.no-effect", alone, trial));
-    else if ((blamed || is_fault) && has_value)
-      other_faults_.push_back(value_without("why.without", alone, trial));
-  }
-
-  const Scenario& scenario_;
-  const Symptom& symptom_;
-  const Finding& finding_;
-  std::int64_t baseline_;
-  Blame blame_;
-  EntrySet sufficient_;  // the entries without which nothing remains
-  std::vector<Message> other_faults_, joint_;
-  std::set<EntrySet> reported_;
-  bool lacks_a_fault_ = false;  // the rerun without one of them did not finish
-};
+bool resembles_original_run(const Symptom& symptom, const Result& before, const WhatIfRun& after) {
+  const auto is_within_a_tenth = [](std::int64_t from, std::int64_t to) { return std::abs(to - from) <= from / 10; };
+  const Duration pause_before = total_pause(before, symptom.client);
+  const Duration pause_after = total_pause(after.result, symptom.client);
+  return symptom.baseline > 0 && is_within_a_tenth(symptom.baseline, after.remaining) &&
+         is_within_a_tenth(pause_before.count(), pause_after.count());
+}
 
 EntryTrial trial_of(const Symptom& symptom, const Result& before, const WhatIfRun& after) {
   if (after.unfinished) return {};
-  const auto is_near = [](std::int64_t from, std::int64_t to) { return std::abs(to - from) <= from / 10; };
-  EntryTrial trial{
-      .remaining = after.remaining,
-      .removes_symptom = is_prevented(symptom, symptom.baseline, after),
-      .has_side_effects = reads_nothing(symptom, after.result) || keeps_a_problem(symptom, before, after.result),
-      .expectation_value = expectation_value(after.result, symptom)};
-  trial.is_similar =
-      symptom.baseline > 0 && !trial.removes_symptom && is_near(symptom.baseline, after.remaining) &&
-      is_near(total_pause(before, symptom.client).count(), total_pause(after.result, symptom.client).count());
-  return trial;
+  const bool removes_symptom = is_prevented(symptom, symptom.baseline, after);
+  return {.remaining = after.remaining,
+          .removes_symptom = removes_symptom,
+          .has_side_effects = reads_nothing(symptom, after.result) || keeps_a_problem(symptom, before, after.result),
+          .expectation_value = expectation_value(after.result, symptom),
+          .is_similar = !removes_symptom && resembles_original_run(symptom, before, after)};
 }
 
-// Returns one trial for each set of entries. Beyond the budget, the runs count as unfinished.
+// Returns one trial for each set of entries.
 std::vector<EntryTrial> try_without(Reruns& reruns, const std::vector<EntrySet>& removals) {
-  std::vector<Rerun> requests(reruns.plan.affordable(removals.size(), *reruns.before), reruns.without_change());
-  for (std::size_t i = 0; i < requests.size(); ++i) requests[i].without = removals[i];
+  const std::size_t affordable = reruns.plan.affordable(removals.size(), *reruns.before);
+  std::vector<Rerun> requests(affordable, reruns.without_change());
+  for (std::size_t i = 0; i < affordable; ++i) requests[i].without = removals[i];
   std::vector<EntryTrial> trials;
   for (const WhatIfRun* after : reruns.get_all(requests))
     trials.push_back(trial_of(reruns.symptom, *reruns.before, *after));
-  trials.resize(removals.size());
+  trials.resize(removals.size());  // the trials beyond the budget count as unfinished
   return trials;
 }
 
+// If the problem is a sum, such as all lost records, the reruns measure the whole sum. A fault after the finding can
+// add to that sum, so the finding is extended to the end of the problem's last part.
+Finding extended_to_whole_problem(Finding finding, const Problem* problem) {
+  if (problem == nullptr || !problem->is_sum) return finding;
+  for (const ProblemPart& part : problem->parts) finding.to = std::max(finding.to, part.span.end);
+  return finding;
+}
+
 std::vector<std::size_t> suspects_of(const Reruns& reruns, const Finding& finding) {
+  const Scenario& scenario = *reruns.scenario;
   const Result& before = *reruns.before;
-  // The reruns measure a whole sum, to which a fault after its largest finding can add.
-  Finding measured = finding;
-  if (const Problem* problem = problem_of(before, reruns.symptom); problem != nullptr && problem->is_sum)
-    for (const ProblemPart& part : problem->parts) measured.to = std::max(measured.to, part.span.end);
-  std::vector<std::size_t> suspects = suspect_entries(*reruns.scenario, before, measured);
-  // A `gets` check disappears with its own entry, which proves nothing.
-  if (const ExpectationResult* expected = expectation_of(before, reruns.symptom);
-      expected != nullptr && expected->of_call)
-    std::erase_if(suspects, [&](std::size_t entry) {
-      return reruns.scenario->timeline[entry].place.line == expected->line && before.timeline[entry].at == expected->at;
-    });
+  const Finding extended = extended_to_whole_problem(finding, problem_of(before, reruns.symptom));
+  std::vector<std::size_t> suspects = suspect_entries(scenario, before, extended);
+
+  // A `gets` check is a part of a timeline entry. A rerun without that entry lacks the check, and so proves nothing.
+  const ExpectationResult* const check = expectation_of(before, reruns.symptom);
+  if (check == nullptr || !check->of_call) return suspects;
+  const auto contains_check = [&](std::size_t entry) {
+    return scenario.timeline[entry].place.line == check->line && before.timeline[entry].at == check->at;
+  };
+  std::erase_if(suspects, contains_check);
   return suspects;
 }
 
@@ -187,15 +138,14 @@ std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t base
   std::vector<EntrySet> singles;
   for (const std::size_t entry : suspects) singles.push_back({entry});
   trials.run(singles);
+
   std::vector<EntryEffect> effects;
-  for (const EntrySet& single : singles) {
-    const std::size_t entry = *single.begin();
-    EntryEffect& effect =
-        effects.emplace_back(EntryEffect{.entry = entry, .trial = trials.at({entry}), .alone = trials.at({entry})});
-    if (!effect.trial.remaining) continue;
-    const bool moves = effect.trial.removes_symptom || metric_moves(baseline, *effect.trial.remaining);
-    effect.kind = moves ? EntryEffect::Kind::moves : EntryEffect::Kind::none;
-    if (!moves && finding.entries.contains(entry)) find_masking_entries(finding, suspects, trials, effect);
+  for (const std::size_t entry : suspects) {
+    const EntryTrial& alone = trials.at({entry});
+    EntryEffect effect{.kind = single_effect_kind(alone, baseline), .entry = entry, .trial = alone, .alone = alone};
+    if (effect.kind == EntryEffect::Kind::none && finding.entries.contains(entry))
+      find_masking_entries(masking_candidates(entry, finding, suspects), trials, effect);
+    effects.push_back(effect);
   }
   return effects;
 }
@@ -209,8 +159,9 @@ std::vector<Rerun> first_blame_reruns(const Reruns& reruns, const Finding& findi
 
 Blame test_blame(Reruns& reruns, const Finding& finding) {
   const EntryReruns without = [&](const std::vector<EntrySet>& removals) { return try_without(reruns, removals); };
-  return BlameReport{*reruns.scenario, reruns.symptom, finding}.of(
-      entry_effects(finding, reruns.symptom.baseline, suspects_of(reruns, finding), without));
+  const std::vector<EntryEffect> effects =
+      entry_effects(finding, reruns.symptom.baseline, suspects_of(reruns, finding), without);
+  return report_blame(*reruns.scenario, reruns.symptom, finding, effects);
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,7 @@
 // Reruns a scenario without its faults, and says how each one moves the symptom's metric.
+//
+// A finding "blames" the timeline entries in Finding::entries. The "suspects" are these entries and a few others that
+// are close in time. A "trial" is a rerun without some of the suspects.
 #pragma once
 
 #include <functional>
@@ -16,31 +19,33 @@ using EntrySet = std::set<std::size_t>;  // indices into Scenario::timeline
 /// The outcome of a run without some timeline entries.
 struct EntryTrial {
   std::optional<std::int64_t> remaining{};  // the symptom's metric; none if the run did not finish
-  bool removes_symptom = false;             // as a fix would have to
+  bool removes_symptom = false;             // the run meets the same condition as a fix
   bool has_side_effects = false;            // another serious problem occurs, or a group receives nothing
-  std::string expectation_value{};          // of the symptom's expectation
-  bool is_similar = false;                  // the metric and the sum of the pauses differ by less than a tenth
+  std::string expectation_value{};          // the printed value of the symptom's expectation, if it has one
+  bool is_similar = false;  // the metric and the sum of the pauses are within a tenth of the original run
 };
 
 /// What the reruns show about one timeline entry.
 struct EntryEffect {
   enum class Kind : std::uint8_t {
-    moves,         // the measure changes without it
-    moves_masked,  // it changes only if `others` are left out too, because they cause the problem as well
+    moves,         // the metric changes without the entry
+    moves_masked,  // the metric changes only if `others` are left out too, because they cause the problem as well
     none,          // no rerun shows an effect
     unknown        // a rerun did not finish
-  } kind = Kind::unknown;
+  };
+  Kind kind = Kind::unknown;
   std::size_t entry = 0;
-  EntrySet others{};
-  EntryTrial trial{};  // without the entry and `others`
-  EntryTrial alone{};  // without the entry
+  EntrySet others{};   // the entries that mask the effect; empty unless the kind is `moves_masked`
+  EntryTrial trial{};  // the run without the entry and `others`
+  EntryTrial alone{};  // the run without only the entry
 };
 
-/// Runs a scenario without each of these sets of entries.
+/// Runs a scenario without each of these sets of entries, and returns the trials in the same order.
 using EntryReruns = std::function<std::vector<EntryTrial>(const std::vector<EntrySet>&)>;
 
 /// Returns the effect of each suspect. An entry that the finding blames, and that has no
 /// effect alone, is also left out together with each other suspect, and with all of them.
+/// `baseline` is the metric of the original run.
 std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t baseline,
                                        const std::vector<std::size_t>& suspects, const EntryReruns& reruns);
 
@@ -54,6 +59,7 @@ struct Blame {
 /// The reruns with which test_blame() begins.
 std::vector<Rerun> first_blame_reruns(const Reruns& reruns, const Finding& finding);
 
+/// Runs the trials for the suspects of the finding, and reports their effects.
 Blame test_blame(Reruns& reruns, const Finding& finding);
 
 }  // namespace kafkasim::sim

@@ -1,5 +1,4 @@
-// What the faults of a run hit, and what they could hit instead. A change that takes a fault's target away, or that
-// helps with only one target, avoids the fault and fixes nothing.
+// Describes what the faults of a run hit. A change that takes a fault's target away avoids the fault and fixes nothing.
 #pragma once
 
 #include <cstddef>
@@ -7,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "sim/advice/reruns/target_shifts.hpp"
 #include "sim/advice/symptoms/symptom.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -14,21 +14,16 @@ namespace kafkasim::sim {
 
 class View;
 
-/// By host name: whether the host leads, replicates or consumes each topic.
+/// The roles of each host, by its name. A role is "leads TOPIC", "replicates TOPIC" or "consumes TOPIC".
 using HostRoles = std::map<std::string, std::set<std::string>>;
 HostRoles host_roles(const View& view);
 
-/// The number of hosts of each fault, and their roles for the entries that the symptom's finding blames. `roles` are
-/// those before the first fault. Two runs have the same targets if their faults hit other hosts with the same roles.
+/// Describes the targets as a set of facts that start with the index of a timeline entry:
+/// - "0 strikes host 0" and "0 strikes host 1" say that fault 0 strikes at least two hosts.
+/// - "0 leads orders" gives a role of such a host. Only the entries that the symptom's finding blames have these facts.
+/// No fact names a host. A rerun therefore has the same facts if its faults hit other hosts with the same roles, and it
+/// has avoided a fault if it lacks a fact. `roles` are the roles before the first fault.
 std::set<std::string> fault_targets(const Scenario& scenario, const Result& result, const Symptom& symptom,
                                     const HostRoles& roles);
-
-/// The number of shifts that bring the faults to other targets. It is 0 if no fault names one of several, or if the
-/// judged `expectation` names a target, because it then makes no claim about the others. It may be null.
-std::size_t count_target_shifts(const Scenario& scenario, const Line* expectation);
-
-/// Replaces each target with the one that comes `shift` places later among its kind. All entries move alike, so those
-/// with the same target still have the same one.
-void shift_targets(Node& timeline, const Scenario& scenario, std::size_t shift);
 
 }  // namespace kafkasim::sim

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "sim/advice/reruns/prefix_snapshot.hpp"
 #include "sim/advice/reruns/prevention.hpp"
@@ -17,18 +16,29 @@ namespace {
 constexpr Duration kSearchRange = 20s;  // the search moves the fault by at most this much
 constexpr int kBisections = 6;
 
-// The last required fault with a fixed time that precedes the symptom. Earlier faults only set up the conditions.
+// The last fault with a fixed time that the symptom needs and that precedes the symptom. Earlier faults only set up the
+// conditions.
 std::optional<std::size_t> last_fault(const Scenario& scenario, const std::vector<std::string>& needed,
                                       Instant symptom_time) {
+  constexpr Duration kLateFaultMargin = 1s;  // a fault still counts if it follows `symptom_time` by at most this much
   std::optional<std::size_t> last;
   for (std::size_t i = 0; i < scenario.timeline.size(); ++i) {
     const Entry& entry = scenario.timeline[i];
-    const bool fixed = entry.when.kind == When::Kind::at && entry.when.at.low == entry.when.at.high;
-    const bool blamed = needed.empty() || std::ranges::contains(needed, entry_text(scenario, entry));
-    if (fixed && blamed && entry.verb().time_sensitive && kStart + entry.when.at.low <= symptom_time + 1s) last = i;
+    const bool has_fixed_time = entry.when.kind == When::Kind::at && entry.when.at.low == entry.when.at.high;
+    if (!has_fixed_time || !entry.verb().time_sensitive) continue;
+    const bool is_needed = needed.empty() || std::ranges::contains(needed, entry_text(scenario, entry));
+    const bool precedes_symptom = kStart + entry.when.at.low <= symptom_time + kLateFaultMargin;
+    if (is_needed && precedes_symptom) last = i;
   }
   return last;
 }
+
+// The earlier or the later end of the window.
+struct FaultWindowEdge {
+  Duration time{};               // the farthest injection time that still causes the symptom
+  bool is_at_limit = false;      // the fault causes the symptom even at the limit of the search
+  bool is_inconclusive = false;  // a run of the search did not finish
+};
 
 // Searches for one edge of the window, either before or after the fault's original time.
 class EdgeSearch {
@@ -38,32 +48,32 @@ class EdgeSearch {
         fault_{fault},
         symptom_{symptom} {}
 
-  // Bisects between `harmful`, a time that causes the symptom, and `limit`. Returns the farthest time that still causes
-  // the symptom, and whether that time is the limit.
-  std::pair<Duration, bool> find(Duration harmful, Duration limit) {
-    if (causes_symptom(limit)) return {limit, true};
+  // Bisects between `harmful`, a time that causes the symptom, and `limit`, which can be earlier or later.
+  FaultWindowEdge find(Duration harmful, Duration limit) {
+    if (causes_symptom(limit)) return {.time = limit, .is_at_limit = true, .is_inconclusive = has_unfinished_run_};
+    Duration harmless = limit;
     for (int i = 0; i < kBisections; ++i) {
-      const Duration middle = harmful + (limit - harmful) / 2;
-      (causes_symptom(middle) ? harmful : limit) = middle;
+      const Duration middle = harmful + (harmless - harmful) / 2;
+      if (causes_symptom(middle))
+        harmful = middle;
+      else
+        harmless = middle;
     }
-    return {harmful, false};
+    return {.time = harmful, .is_inconclusive = has_unfinished_run_};
   }
-
-  bool causes_symptom(Duration at) {
-    const WhatIfRun run = prefix_.with_entry_at(fault_, kStart + at, symptom_);
-    inconclusive_ = inconclusive_ || run.unfinished;
-    return symptom_.expectation ? !is_prevented(symptom_, 0, run)
-                                : !is_reduced_enough(symptom_, symptom_.baseline, run.remaining);
-  }
-
-  // Whether a run exceeded its budget.
-  bool inconclusive() const { return inconclusive_; }
 
  private:
-  bool inconclusive_ = false;
+  bool causes_symptom(Duration at) {
+    const WhatIfRun run = prefix_.with_entry_at(fault_, kStart + at, symptom_);
+    if (run.unfinished) has_unfinished_run_ = true;
+    if (symptom_.expectation) return !is_prevented(symptom_, /*amount_before=*/0, run);
+    return !is_reduced_enough(symptom_, symptom_.baseline, run.remaining);
+  }
+
   PrefixSnapshot prefix_;
   std::size_t fault_;
   const Symptom& symptom_;
+  bool has_unfinished_run_ = false;
 };
 
 }  // namespace
@@ -71,23 +81,32 @@ class EdgeSearch {
 std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
                                              const std::vector<std::string>& needed, Instant symptom_time) {
   const std::optional<Scenario> scenario = load_rerun(plan, {.seed = plan.seed});
-  const std::optional<std::size_t> fault = scenario ? last_fault(*scenario, needed, symptom_time) : std::nullopt;
+  if (!scenario) return std::nullopt;
+  const std::optional<std::size_t> fault = last_fault(*scenario, needed, symptom_time);
   if (!fault) return std::nullopt;
+
   const Entry& entry = scenario->timeline[*fault];
-  const Duration at = entry.when.at.low;
-  const Duration end = scenario->duration.value_or(at + kSearchRange);
-  const std::array<Duration, 2> bounds = {std::max(Duration{}, at - kSearchRange),
-                                          std::max(at, std::min(end, at + kSearchRange))};
-  std::array<std::pair<Duration, bool>, 2> edges;
-  std::array<bool, 2> inconclusive = {false, false};
-  const auto find = [&](std::size_t i) {
-    EdgeSearch edge{*scenario, *fault, before, symptom};
-    edges[i] = edge.find(at, bounds[i]);
-    inconclusive[i] = edge.inconclusive();
+  const Duration original = entry.when.at.low;
+  const Duration end_of_run = scenario->duration.value_or(original + kSearchRange);
+  const Duration earliest = std::max(Duration{}, original - kSearchRange);
+  const Duration latest = std::clamp(end_of_run, original, original + kSearchRange);
+
+  // The two searches run in parallel.
+  const std::array limits{earliest, latest};
+  std::array<FaultWindowEdge, 2> edges;
+  const auto find_edge = [&](std::size_t i) {
+    edges[i] = EdgeSearch{*scenario, *fault, before, symptom}.find(original, limits[i]);
   };
-  run_ordered(2, plan.jobs, {find, [](std::size_t) { return true; }, {}});
-  if (inconclusive[0] || inconclusive[1] || (edges[0].first == edges[1].first && edges[0].second)) return std::nullopt;
-  return FaultWindow{entry_text(*scenario, entry), kStart + at, kStart + edges[0].first, kStart + edges[1].first};
+  run_ordered(edges.size(), plan.jobs, {.work = find_edge, .done = [](std::size_t) { return true; }, .waiting = {}});
+
+  const auto& [early, late] = edges;
+  if (early.is_inconclusive || late.is_inconclusive) return std::nullopt;
+  const bool is_only_start_of_run = early.is_at_limit && early.time == late.time;
+  if (is_only_start_of_run) return std::nullopt;
+  return FaultWindow{.fault = entry_text(*scenario, entry),
+                     .original_time = kStart + original,
+                     .from = kStart + early.time,
+                     .to = kStart + late.time};
 }
 
 }  // namespace kafkasim::sim

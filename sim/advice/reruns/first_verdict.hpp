@@ -6,6 +6,7 @@
 
 namespace kafkasim::sim {
 
+/// `before` is the original run, and `after` is the rerun with the change.
 /// `after` is null if the change was not run, or if the scenario is invalid with it.
 Remedy first_verdict(const Proposal& proposal, const Symptom& symptom, const Result& before, const WhatIfRun* after);
 

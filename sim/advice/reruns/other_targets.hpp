@@ -9,9 +9,12 @@
 
 namespace kafkasim::sim {
 
+/// The reruns with the change in which the faults strike other targets. Each has another Rerun::target_shift, which is
+/// the number of places by which the targets move: a shift of 1 turns "broker 1" into "broker 2".
 std::vector<Rerun> reruns_with_other_targets(const Reruns& reruns, const Proposal& proposal);
 
-/// Runs as many of them as the budget allows. The outcome becomes DependsOnTarget if the change fails in one.
+/// Runs as many of these reruns as the budget allows. The outcome becomes DependsOnTarget if the change fails in one of
+/// them, or helps there only in part.
 void try_other_targets(Reruns& reruns, Remedy& remedy);
 
 }  // namespace kafkasim::sim

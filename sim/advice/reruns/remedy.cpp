@@ -10,12 +10,14 @@ OutcomeGroup Remedy::group() const {
   if (is<outcomes::Postpones>()) return OutcomeGroup::postponed;
   if (is<outcomes::Unfinished>()) return OutcomeGroup::unfinished;
   if (is<outcomes::Rejected>()) return OutcomeGroup::rejected;
-  return is<outcomes::AlreadySet>() ? OutcomeGroup::already_set : OutcomeGroup::no_help;
+  if (is<outcomes::AlreadySet>()) return OutcomeGroup::already_set;
+  return OutcomeGroup::no_help;
 }
 
 bool Remedy::helps_by_chance() const {
   const SeedCounts& seeds = confirmation.seeds;
-  return 2 * seeds.prevented < seeds.tested && seeds.reduced < seeds.tested;
+  const bool most_seeds_keep_symptom = 2 * seeds.prevented < seeds.tested;
+  return most_seeds_keep_symptom && seeds.reduced < seeds.tested;
 }
 
 }  // namespace kafkasim::sim

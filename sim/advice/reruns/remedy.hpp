@@ -1,4 +1,7 @@
 // A proposed change, and what its reruns have shown.
+//
+// The first rerun of a change has the seed of the original run. A change that helps there is confirmed with a longer
+// run, with runs in which the faults strike other targets, and with extra seeds, which differ from the original seed.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +16,7 @@
 
 namespace kafkasim::sim {
 
-/// The outcomes in groups, from the best to the worst. The JSON of `why` names these.
+/// The outcomes in groups, from the best to the worst. The JSON of `why` names these groups.
 enum class OutcomeGroup : std::uint8_t {
   prevents,
   sometimes,
@@ -30,24 +33,26 @@ namespace outcomes {
 
 /// The symptom is gone with the original seed, with all other targets, and with each extra seed that shows it.
 struct Prevents {};
-/// It is gone with the original seed, but the extra seeds or the longer run have not confirmed that.
+/// The symptom is gone with the original seed, but the extra seeds or the longer run have not confirmed that.
 struct PreventsSometimes {};
 
 /// The change removes a notable part of the symptom.
 struct Reduces {
-  bool raises_value = false;  // of an expectation whose value is too low
+  bool raises_value = false;  // the symptom is an expectation whose value is too low, so the gain is a rise
 };
-/// It helps, but not if the faults strike other machines.
+/// The change helps, but not if the faults strike other machines.
 struct DependsOnTarget {
-  Message target;  // it lacks the arguments `before` and `value`
+  Message target;  // names these machines; the printer adds the arguments `before` and `value`
 };
 /// The symptom changes, but not by enough.
 struct DoesNotSuffice {};
+/// The symptom stays about the same.
 struct HasNoEffect {};
-/// The metric improves only because poll() returns the records earlier. They are processed just as late.
+/// The metric improves only because poll() returns the records earlier. Their processing ends just as late.
 struct OnlyFetches {};
+/// The symptom grows clearly.
 struct Worsens {
-  Message figure;
+  Message figure;  // the value that has grown, without and with the change
 };
 /// The metric improves, but a group waits longer for its records.
 struct LengthensWait {
@@ -58,11 +63,11 @@ struct LengthensWait {
 struct CausesOtherSymptom {
   SymptomKind kind{};
   std::int64_t amount = 0;
-  Message figure{};                        // it can be empty
-  std::optional<GroupWait> longer_wait{};  // if that is the other symptom
+  Message figure{};                        // the figure of the summary that shows the other symptom, or empty
+  std::optional<GroupWait> longer_wait{};  // set if the other symptom is a longer wait of a group
 };
 
-/// A fault no longer hits what it hit.
+/// A fault no longer hits its target, so the rerun says nothing about the symptom.
 struct AvoidsFault {};
 /// The producers send less, or a timeline entry no longer fires.
 struct ShrinksTheRun {};
@@ -72,6 +77,7 @@ struct Postpones {};
 struct Unfinished {};
 /// The scenario is invalid with the change.
 struct Rejected {};
+/// The scenario already has the proposed value, so there is no rerun.
 struct AlreadySet {};
 
 }  // namespace outcomes
@@ -87,34 +93,41 @@ enum class SymptomTrend : std::uint8_t { worse, no_gain, small_gain, clear_gain 
 
 /// The rerun with the original seed, compared with the original run.
 struct RemedyEffect {
+  // The effect on the symptom:
   std::int64_t baseline = 0, remaining = 0;                 // the symptom's metric without and with the change
-  std::string expectation_baseline{}, expectation_value{};  // the values of the symptom's expectation
+  std::string expectation_baseline{}, expectation_value{};  // the expectation's value without and with the change
   SymptomTrend trend = SymptomTrend::small_gain;
-  ProducerCost before{}, after{};
+
+  // What the change costs, or leaves unsolved:
+  ProducerCost before{}, after{};             // without and with the change
   std::vector<Message> costs{};               // for each client, the worst measurement that gets worse
   std::optional<GroupWait> remaining_wait{};  // the metric improves, but a group still waits
-  bool raises_throughput = false;             // the symptom is a latency, and at least twice the records are written
-  /// A gain that the longest wait does not show, or empty. The message lacks its argument `outcome`.
+
+  // What else the change improves:
+  bool raises_throughput = false;  // the symptom is a latency, and more than twice the records are written
+  /// A gain that the longest wait does not show, such as fewer rebalances, or empty. The printer adds the argument
+  /// `outcome`.
   Message other_gain{};
 };
 
-/// The reruns with the extra seeds that show the symptom.
+/// Counts the extra seeds that show the symptom without the change, by their result with the change.
 struct SeedCounts {
-  std::size_t wanted = 0;  // the number of seeds that were searched for
-  std::size_t tested = 0;
-  std::size_t prevented = 0;
-  std::size_t lower = 0;       // the symptom is less
-  std::size_t reduced = 0;     // it is clearly less
-  std::int64_t most_left = 0;  // of the symptom, with the seeds that count as `lower`
+  std::size_t wanted = 0;      // the number of seeds that were searched for
+  std::size_t tested = 0;      // the seeds that were run with the change
+  std::size_t prevented = 0;   // the symptom is gone, and no other problem replaces it
+  std::size_t lower = 0;       // the metric is lower
+  std::size_t reduced = 0;     // the metric is clearly lower; these seeds also count as `lower`
+  std::int64_t most_left = 0;  // the highest metric among the seeds that count as `lower`
 };
 
 /// The further reruns of a change that has helped.
 struct RemedyConfirmation {
-  Duration longer_run{};         // the duration of the longer run, if one was needed
-  Duration needed_run{};         // the duration that it should have had, if it could not be so long
-  std::size_t targets = 0;       // the other targets of the faults with which the change helps
-  SeedCounts seeds{};            // only if it prevents the symptom with the original seed
-  bool lacks_whole_run = false;  // it has helped in focused runs, and no whole run has tested it
+  Duration longer_run{};    // the duration of the longer run, if one was needed
+  Duration needed_run{};    // the duration that this run needed, if it was shorter or failed; otherwise 0
+  std::size_t targets = 0;  // the number of other fault targets with which the change helps
+  SeedCounts seeds{};       // set only if the change prevents the symptom with the original seed
+  /// The change was tested only in focused runs, which leave out the load while the cluster is healthy.
+  bool lacks_whole_run = false;
 };
 
 struct Remedy {

@@ -6,7 +6,8 @@
 
 namespace kafkasim::sim {
 
-/// The trend is that of the expectation, if the symptom has one.
+/// If the symptom is a failed expectation, the values of that expectation decide RemedyEffect::trend. Otherwise the
+/// symptom's metric decides it.
 RemedyEffect effect_of(const Proposal& proposal, const Symptom& symptom, const Result& before, const WhatIfRun& after);
 
 }  // namespace kafkasim::sim
