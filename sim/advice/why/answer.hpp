@@ -1,4 +1,8 @@
 // The answer of `kafkasim why` as data.
+//
+// A symptom is the problem that the answer explains, such as the lost records of one producer. A finding is one
+// occurrence of a symptom, with the cause that the analysis of the run has found. A rerun repeats the run with one
+// change, or without a fault. A focused run leaves out the load of the times in which the cluster is healthy.
 #pragma once
 
 #include <optional>
@@ -10,6 +14,7 @@
 #include "sim/advice/reruns/remedy.hpp"
 #include "sim/advice/symptoms/symptom.hpp"
 #include "sim/advice/why/record_events.hpp"
+#include "sim/advice/why/story_excerpt.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
@@ -18,66 +23,71 @@ namespace kafkasim::sim {
 struct OtherProblem {
   Problem problem;
   Message note;
-  Cause cause = Cause::unknown;  // of its largest part
-  std::string subject;           // the name with which the user can ask for it; empty if there is none
+  Cause cause = Cause::unknown;  // the cause of the problem's largest part
+  std::string subject;           // the name with which the user can ask about the problem; empty if there is none
 };
 
+/// A message or a string is empty if it does not apply to the answer.
 struct Answer {
+  // The explained run.
   std::string scenario, variant;
   std::uint64_t seed = 1;
+  bool from_journal = false;  // the run comes from a journal, so no rerun can test a change
+
+  // The symptom and the headline.
   Symptom symptom;
-  std::int64_t amount = 0;            // of the symptom: records, or nanoseconds
-  Message headline;                   // the harm, or the failed expectation
-  Message harm;                       // below a failed expectation; it may be empty
-  std::optional<Problem> problem;     // the harm with its causes; a wait has only the explained episode
-  std::vector<Message> reasons;       // of a rejected admin request or a risk, which are no problems
-  Message stored_total;               // says how many of the failed records are in the log
-  Message measure;                    // names the value that the reruns compare, if the headline has another one
+  std::int64_t amount = 0;            // the size of the symptom, in records or in nanoseconds
+  Message headline;                   // states the harm, the failed expectation, or the record that the user has named
+  Message harm;                       // states the harm if the headline states an expectation or a lost record
   std::optional<FigureValue> figure;  // the row of the summary that the symptom stands for
-  bool states_figure = false;         // the user has named it, so the text begins with it
-  Finding finding;                    // its `symptom` message is empty if there is no finding
-  std::int64_t share = 0;             // see Selection
-  std::vector<StoryLine> story;       // the events that led to the symptom, or the main events if the cause is unknown
-  std::string record, place;          // the traced record, and its partition and offset
+  bool states_figure = false;         // the user has named `figure`, so the text begins with that row
+
+  // The causes and their evidence.
+  std::optional<Problem> problem;  // the harm with its causes; a wait has only the explained episode
+  std::vector<Message> reasons;    // explain a rejected admin request or records at risk, which the run does not list
+  Finding finding;                 // explains most of the symptom; `finding.symptom` is empty if there is no finding
+  std::int64_t share = 0;          // the number of affected records that have the cause of `finding`
+  std::vector<StoryLine> story;    // the events that led to the symptom, or the main events if the cause is unknown
+
+  // The trace of one record.
+  std::string record;  // such as "checkout#4711"
+  std::string place;   // the record's partition and offset, such as "orders-0@42"
   std::vector<RecordEvent> record_events;
-  bool names_record = false;  // the user has asked for the record
-  bool from_journal = false;  // no change can be tried
-  std::vector<Remedy> remedies;
-  Node tree;  // of the scenario; the text has the short keys that are valid there
-  Blame blame;
-  std::optional<FaultWindow> fault_window;
-  std::string caveat;                            // of a focused result
-  Duration left_out{};                           // the healthy time without load in the reruns
-  bool is_shortened = false;                     // the search has left something untested
-  bool is_unmeasured = false;                    // no metric could judge a rerun
-  std::vector<OtherProblem> other_problems;      // set only if the user named no subject
-  std::vector<std::string> unaffected_variants;  // variants that do not have the symptom
+  bool names_record = false;  // the user has asked about this record; otherwise the record is an example
+
+  // The results of the reruns.
+  Message measure;                          // names the value that the reruns compare, if the headline has another one
+  Blame blame;                              // what the reruns without each fault show
+  std::vector<Remedy> remedies;             // the tested changes that are worth reporting
+  Node tree;                                // the scenario's YAML, which decides the shortest key of a change
+  std::optional<FaultWindow> fault_window;  // the injection times at which the fault causes the symptom
+  Duration left_out{};                      // the time in which focused reruns have no load
+  bool is_shortened = false;                // the budget has left a change, a fault or a seed untested
+  bool is_unmeasured = false;               // no metric shows the symptom, so no change was tested
+
+  // The notes.
+  std::string caveat;                            // says what the explained run has left out, if that run is focused
+  Message stored_total;                          // says how many of the failed records are in the log
   Message start_up;                              // says that the problem belongs to the start-up of a group
-  std::vector<Message> late_wait;                // see late_wait()
+  std::vector<Message> late_wait;                // say that a wait long after the first fault sets the recovery time
   Message throughput;                            // says that the producer waits for each acknowledgement
   Message absent_problem;                        // says that the problem that the user named did not occur
+  std::vector<OtherProblem> other_problems;      // set only if the user named no subject
+  std::vector<std::string> unaffected_variants;  // the variants that do not have the symptom
 
-  /// The lines below the harm, as the summary has them. There are none without a problem or a reason.
+  /// The lines that explain `problem` and `reasons`, worded as in the summary of a run. Without `has_all_parts`, the
+  /// smaller parts of the problem are only counted.
   std::vector<std::string> causes(bool has_all_parts = false) const;
-  /// Whether one of those lines states a cause.
+  /// Whether a line of causes() states a cause.
   bool has_cause() const;
-  /// Whether the explained wait has a second cause, which the reruns can still remove.
+  /// Whether `problem` is a wait with two causes.
   bool has_second_cause() const;
-  /// Removes it if `blame` shows no effect of any fault behind it. Reruns never remove the first cause, because another
-  /// fault can hide its effect.
+  /// Removes the second cause from `problem` if `blame` shows that none of the faults behind that cause has an effect.
+  /// The first cause always stays, because another fault can hide its effect.
   void test_second_cause(const Result& result);
 };
 
 /// The part of an answer that needs no further run.
 Answer explain(const Result& result, Symptom symptom);
-
-/// The first of the run's problems that have other kinds than the symptom, one for each kind.
-std::vector<Problem> other_problems(const Result& result, const Symptom& symptom);
-
-/// The indices of the story lines that show a finding and its evidence.
-std::vector<std::size_t> evidence_lines(const Result& result, const Finding& finding);
-
-/// Says what the reruns measure. It is empty if that is the number in the headline. `result` has no change.
-Message measure_of(const Result& result, const Answer& answer);
 
 }  // namespace kafkasim::sim

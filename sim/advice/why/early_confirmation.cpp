@@ -11,16 +11,25 @@
 #include "sim/run/simulation/focus_limits.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+bool benefits_from_early_confirmation(const WhatIfPlan& plan, const Scenario& scenario) {
+  const bool has_idle_thread = plan.jobs > 1;
+  const bool is_long = scenario.duration.value_or(Duration{}) >= kLongRunTime;
+  const bool is_already_focused = scenario.focus.has_value();
+  const bool is_from_journal = scenario.outside != nullptr;
+  if (!has_idle_thread || !is_long || is_already_focused || is_from_journal) return false;
+  return focus_obstacle(scenario).reason.empty();
+}
+
+}  // namespace
 
 EarlyConfirmation::EarlyConfirmation(WhatIfPlan plan, std::shared_ptr<const Scenario> scenario, SymptomChoice choose) {
-  if (plan.jobs < 2 || scenario->duration.value_or(Duration{}) < kLongRunTime || scenario->focus ||
-      scenario->outside != nullptr || !focus_obstacle(*scenario).reason.empty())
-    return;
+  if (!benefits_from_early_confirmation(plan, *scenario)) return;
   try {
-    thread_.emplace([this, effort = std::move(plan), whole = std::move(scenario), choice = std::move(choose)] {
-      guess(effort, whole, choice);
-    });
-  } catch (const std::system_error&) {  // the answer is the same without a guess
+    thread_.emplace([this, own_plan = std::move(plan), own_scenario = std::move(scenario),
+                     own_choice = std::move(choose)] { run_in_background(own_plan, own_scenario, own_choice); });
+  } catch (const std::system_error&) {  // without the thread, the answer is the same and only takes longer
     thread_.reset();
   }
 }
@@ -29,23 +38,23 @@ EarlyConfirmation::~EarlyConfirmation() { is_stopped_ = true; }
 
 std::unique_ptr<Reruns> EarlyConfirmation::take() {
   is_stopped_ = true;
-  thread_.reset();
+  thread_.reset();  // waits for the thread
   return std::move(reruns_);
 }
 
-void EarlyConfirmation::guess(const WhatIfPlan& plan, const std::shared_ptr<const Scenario>& scenario,
-                              const SymptomChoice& choose) {
+void EarlyConfirmation::run_in_background(const WhatIfPlan& plan, const std::shared_ptr<const Scenario>& scenario,
+                                          const SymptomChoice& choose) {
   try {
     auto focused = std::make_shared<Scenario>(*scenario);
     focused->focus.emplace();
     RunWatch watch;
     watch.go_on = [this](std::uint64_t, Instant) { return !is_stopped_; };
-    focused_ = run_scenario(std::move(focused), watch);
-    if (!focused_) return;
-    const std::optional<Symptom> symptom = choose(*focused_);
+    focused_result_ = run_scenario(std::move(focused), watch);
+    if (!focused_result_) return;
+    const std::optional<Symptom> symptom = choose(*focused_result_);
     if (!symptom || symptom->expects_more) return;
-    reruns_ = std::make_unique<Reruns>(plan, scenario, *focused_, explain(*focused_, *symptom).symptom);
-    expect_first_change(*reruns_);
+    reruns_ = std::make_unique<Reruns>(plan, scenario, *focused_result_, explain(*focused_result_, *symptom).symptom);
+    expect_first_change(*reruns_);   // starts the rerun, and does not wait
   } catch (const std::exception&) {  // only the runs that the answer needs may report an error
     reruns_.reset();
   }

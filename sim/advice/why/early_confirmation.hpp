@@ -1,5 +1,8 @@
-// Uses an idle core during the first run of a long scenario. A focused run ends much earlier, and usually has the same
-// problem. The whole run that confirms the first change can then begin before the first run has ended.
+// Uses an idle core during the first run of a long scenario, to shorten the wait for the answer.
+//
+// A fix of a long scenario needs a whole rerun as its confirmation, which takes as long as the first run. This class
+// starts a focused run, which leaves out the load of the healthy times. That run ends much earlier and usually has the
+// same symptom, so the whole rerun with the most promising change can begin before the first run has ended.
 #pragma once
 
 #include <atomic>
@@ -14,26 +17,27 @@ namespace kafkasim::sim {
 
 class EarlyConfirmation {
  public:
-  /// Returns the symptom that the user asks about. Another thread calls it.
+  /// Returns the symptom that the user asks about. The background thread calls this function.
   using SymptomChoice = std::function<std::optional<Symptom>(const Result&)>;
 
-  /// It begins nothing if the plan has only one thread, or if the reruns of the scenario cannot be focused.
+  /// Starts nothing if the plan has only one thread, or if the reruns of the scenario cannot be focused.
   EarlyConfirmation(WhatIfPlan plan, std::shared_ptr<const Scenario> scenario, SymptomChoice choose);
   EarlyConfirmation(const EarlyConfirmation&) = delete;
   EarlyConfirmation& operator=(const EarlyConfirmation&) = delete;
   ~EarlyConfirmation();
 
-  /// Stops the focused run. Returns the reruns that it has led to, or null. They are for Reruns::adopt(), and this
-  /// object must outlive them.
+  /// Stops the focused run. Returns the reruns that have begun, for Reruns::adopt(), or null if none has. This object
+  /// must outlive those reruns.
   std::unique_ptr<Reruns> take();
 
  private:
-  void guess(const WhatIfPlan& plan, const std::shared_ptr<const Scenario>& scenario, const SymptomChoice& choose);
+  void run_in_background(const WhatIfPlan& plan, const std::shared_ptr<const Scenario>& scenario,
+                         const SymptomChoice& choose);
 
   std::atomic<bool> is_stopped_ = false;
-  std::optional<Result> focused_;
+  std::optional<Result> focused_result_;
   std::unique_ptr<Reruns> reruns_;
-  std::optional<Thread> thread_;  // the last member, so that it ends first
+  std::optional<Thread> thread_;  // the last member, so that the thread ends before the other members do
 };
 
 }  // namespace kafkasim::sim

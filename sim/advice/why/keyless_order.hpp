@@ -11,13 +11,14 @@ namespace kafkasim::sim {
 
 struct Scenario;
 
-/// Such an order is no problem of the run, because a run measures it only on request.
+/// A run measures the order across partitions only on request, so it does not list this reordering as a problem.
 struct KeylessOrder {
   Message note;                 // empty if no group reads records without a key from several partitions
-  std::vector<Change> changes;  // they give the records a key
+  std::vector<Change> changes;  // the changes that give the records a key
 };
 
-/// `client` selects a producer or a group. It may be empty.
+/// The advice for the first producer, group and topic to which it applies. `client` names the producer or the group, or
+/// is empty for any client.
 KeylessOrder keyless_order(const Scenario& scenario, const std::string& client);
 
 }  // namespace kafkasim::sim

@@ -7,15 +7,18 @@
 namespace kafkasim::sim {
 namespace {
 
-// The recovery of the symptom's client, or the longest one if it names none. Null if there is none.
+// The recovery of `client`, or the longest recovery if `client` is empty. Null if there is none.
 const ClientRecovery* recovery_of(const Result& result, const std::string& client) {
   const ClientRecovery* longest = nullptr;
-  for (const ClientRecovery& figures : result.recovery)
-    if ((client.empty() || figures.client == without_instance(client)) &&
-        (longest == nullptr || figures.recovery > longest->recovery))
-      longest = &figures;
+  for (const ClientRecovery& figures : result.recovery) {
+    if (!client.empty() && figures.client != without_instance(client)) continue;
+    if (longest == nullptr || figures.recovery > longest->recovery) longest = &figures;
+  }
   return longest;
 }
+
+// `caught_up` is the end of the previous wait.
+bool follows_earlier_wait(const LongWait& wait) { return wait.caught_up != kNever; }
 
 Message client_message(const ClientRecovery& figures) {
   const MessageArgument name{"name", figures.client};
@@ -24,24 +27,28 @@ Message client_message(const ClientRecovery& figures) {
   return {figures.role == ClientRole::pipeline ? "name.pipeline" : "name.producer", {name}};
 }
 
-// The latest such line between the client's previous wait and the time at which this one exceeded the limit.
+// The latest fault or leader election between the client's previous wait and the time at which `wait` exceeded the
+// limit. Null if there is none.
 const StoryLine* preceding_event(const Result& result, const LongWait& wait, Duration limit) {
+  const Instant limit_exceeded_at = wait.from + limit;
   const StoryLine* latest = nullptr;
-  for (const StoryLine& line : result.story)
-    if ((line.is_entry || line.kind == StoryKind::election) && line.at <= wait.from + limit &&
-        (wait.caught_up == kNever || line.at >= wait.caught_up))
-      latest = &line;
+  for (const StoryLine& line : result.story) {
+    const bool is_fault_or_election = line.is_entry || line.kind == StoryKind::election;
+    const bool is_after_previous_wait = !follows_earlier_wait(wait) || line.at >= wait.caught_up;
+    if (is_fault_or_election && is_after_previous_wait && line.at <= limit_exceeded_at) latest = &line;
+  }
   return latest;
 }
 
 }  // namespace
 
 std::vector<Message> late_wait(const Result& result, const Symptom& symptom) {
-  const ClientRecovery* figures = symptom.figure == Figure::recovery ? recovery_of(result, symptom.client) : nullptr;
+  if (symptom.figure != Figure::recovery) return {};
+  const ClientRecovery* figures = recovery_of(result, symptom.client);
   if (figures == nullptr || !figures->recovery || !figures->last_wait) return {};
   const LongWait& wait = *figures->last_wait;
-  const bool is_most_of_the_time = 2 * (wait.to - wait.from) >= *figures->recovery;
-  if (wait.caught_up == kNever && is_most_of_the_time) return {};
+  const bool covers_half_of_recovery = 2 * (wait.to - wait.from) >= *figures->recovery;
+  if (!follows_earlier_wait(wait) && covers_half_of_recovery) return {};
   std::vector<Message> lines{{"why.late-wait",
                               {{"client", client_message(*figures)},
                                {"age", wait.peak_age},
@@ -50,7 +57,7 @@ std::vector<Message> late_wait(const Result& result, const Symptom& symptom) {
                                {"limit", figures->limit}}}};
   if (const StoryLine* event = preceding_event(result, wait, figures->limit))
     lines.push_back({"why.late-wait.event", {{"at", event->at}, {"event", event->message()}}});
-  if (wait.caught_up != kNever) lines.push_back({"why.late-wait.caught-up", {{"at", wait.caught_up}}});
+  if (follows_earlier_wait(wait)) lines.push_back({"why.late-wait.caught-up", {{"at", wait.caught_up}}});
   return lines;
 }
 

@@ -28,8 +28,8 @@ bool was_lost(const ScenarioPtr& scenario, const RecordName& record) {
   simulation.run();
   const Verdict verdict = judge(simulation.view());
   const Host* host = simulation.view().find(record.producer);
-  const auto producer = host == nullptr ? verdict.producers.end() : verdict.producers.find(host->index);
-  return producer != verdict.producers.end() && producer->second.lost_records.contains(record.index);
+  if (host == nullptr || !verdict.producers.contains(host->index)) return false;
+  return verdict.producers.at(host->index).lost_records.contains(record.index);
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// Finds the record that a user names, and its fate.
+// Finds the record that a user names, and whether that record was lost.
 #pragma once
 
 #include <optional>
@@ -9,8 +9,9 @@
 
 namespace kafkasim::sim {
 
-/// Resolves "checkout#4711" or "orders-0@42". The second form needs a run, and gives nothing if no record was ever
-/// stored at that offset. Throws OutputError for any other text.
+/// Resolves a producer with a record number, "checkout#4711", or a partition with an offset, "orders-0@42". The second
+/// form needs a run, and gives nothing if no record was ever stored at that offset. Throws OutputError for any other
+/// text.
 std::optional<RecordName> record_named(const ScenarioPtr& scenario, const std::string& text);
 
 /// Runs the scenario, and returns whether the record was acknowledged and then lost.

@@ -15,23 +15,45 @@ std::string place_of_step(const View& view, const TrailStep& step) {
   return view.names().name(step.partition) + "@" + std::to_string(step.offset.value());
 }
 
-// The driver is null for a real application. A record that is rejected at once never gets a partition.
+// The partition that the record had at this call of send(), or else the first one that it got later. The topic is
+// unknown if the record was rejected before it got a partition.
+TopicPartition partition_at_send_call(const Trail& trail, const TrailStep& call) {
+  TopicPartition chosen;
+  for (const TrailStep& step : trail.steps) {
+    if (step.kind != TrailStep::Kind::partition) continue;
+    if (!chosen.topic.known() || step.at <= call.at) chosen = step.partition;
+  }
+  return chosen;
+}
+
+// `driver` runs a simulated producer. In this file, it is null if the producer is a real application.
+const char* send_call_message_id(const View& view, const ProducerDriver* driver) {
+  if (driver == nullptr) return "journey.real.first-seen";
+  const bool is_java = view.scenario().producers[driver->spec].config.client.kind == ClientKind::java;
+  return is_java ? "journey.send" : "journey.produce";
+}
+
 Message call_message(const View& view, const Trail& trail, const TrailStep& call, const ProducerDriver* driver) {
-  TopicPartition tp;
-  for (const TrailStep& step : trail.steps)
-    if (step.kind == TrailStep::Kind::partition && (!tp.topic.known() || step.at <= call.at)) tp = step.partition;
-  if (!tp.topic.known()) return {};
-  const bool is_java =
-      driver != nullptr && view.scenario().producers[driver->spec].config.client.kind == ClientKind::java;
-  const char* id = driver == nullptr ? "journey.real.first-seen" : is_java ? "journey.send" : "journey.produce";
-  return {id, {{"producer", call.who}, {"partition", view.names().name(tp)}}};
+  const TopicPartition partition = partition_at_send_call(trail, call);
+  if (!partition.topic.known()) return {};
+  return {send_call_message_id(view, driver), {{"producer", call.who}, {"partition", view.names().name(partition)}}};
+}
+
+// A producer splits a batch that is too large, and sends the parts again.
+const char* produce_error_message_id(const TrailStep& step) {
+  if (!step.is_retried) return "journey.error";
+  return step.detail == name(ErrorCode::MESSAGE_TOO_LARGE) ? "journey.split" : "journey.retriable-error";
 }
 
 // Returns no message for a step that `why` leaves out.
 Message step_message(const View& view, const Trail& trail, const TrailStep& step, const ProducerDriver* driver) {
   using enum TrailStep::Kind;
-  const MessageArgument producer{"producer", step.who}, host{"broker", step.who}, broker{"broker", step.broker.value()},
-      group{"group", without_instance(step.who)};
+  // `step.who` is the producer, the broker or the group member that takes the step. `step.broker` is the broker that
+  // gets a request or becomes the leader.
+  const MessageArgument producer{"producer", step.who};
+  const MessageArgument acting_broker{"broker", step.who};
+  const MessageArgument group{"group", without_instance(step.who)};
+  const MessageArgument broker_id{"broker", step.broker.value()};
   switch (step.kind) {
     case send:
     case resend:
@@ -39,13 +61,11 @@ Message step_message(const View& view, const Trail& trail, const TrailStep& step
     case second_cluster:
       return {"journey.second-cluster"};
     case request:
-      return {"journey.sent", {broker}};
+      return {"journey.sent", {broker_id}};
     case retry:
-      return {"journey.retried", {broker}};
-    case error: {
-      const char* id = step.detail == name(ErrorCode::MESSAGE_TOO_LARGE) ? "journey.split" : "journey.retriable-error";
-      return {step.is_retried ? id : "journey.error", {{"error", step.detail}}};
-    }
+      return {"journey.retried", {broker_id}};
+    case error:
+      return {produce_error_message_id(step), {{"error", step.detail}}};
     case acknowledged:
       return {driver == nullptr ? "journey.real.acked" : "journey.acked", {producer}};
     case failed:
@@ -55,17 +75,17 @@ Message step_message(const View& view, const Trail& trail, const TrailStep& step
     case producer_ended:
       return driver == nullptr ? Message{} : Message{"journey.producer-ended", {producer}};
     case appended:
-      return {"journey.appended", {host, {"place", place_of_step(view, step)}}};
+      return {"journey.appended", {acting_broker, {"place", place_of_step(view, step)}}};
     case duplicated:
-      return {"journey.appended-again", {host, {"place", place_of_step(view, step)}}};
+      return {"journey.appended-again", {acting_broker, {"place", place_of_step(view, step)}}};
     case deduplicated:
-      return {"journey.deduplicated", {host}};
+      return {"journey.deduplicated", {acting_broker}};
     case replicated:
-      return {"journey.replicated", {host}};
+      return {"journey.replicated", {acting_broker}};
     case leader_with_record:
     case leader_without_record:
       return {step.kind == leader_with_record ? "journey.leader-has-it" : "journey.leader-lacks-it",
-              {broker, {"partition", view.names().name(step.partition)}}};
+              {broker_id, {"partition", view.names().name(step.partition)}}};
     case transaction_committed:
       return {"journey.committed"};
     case transaction_aborted:
@@ -73,15 +93,15 @@ Message step_message(const View& view, const Trail& trail, const TrailStep& step
     case transaction_timed_out:
       return {"journey.timed-out"};
     case truncated:
-      return {"journey.truncated", {host}};
+      return {"journey.truncated", {acting_broker}};
     case disk_loss:
-      return {"journey.disk-loss", {host}};
+      return {"journey.disk-loss", {acting_broker}};
     case deleted:
-      return {"journey.deleted", {host}};
+      return {"journey.deleted", {acting_broker}};
     case compacted:
-      return {"journey.compacted", {host}};
+      return {"journey.compacted", {acting_broker}};
     case replica_deleted:
-      return {"journey.replica-deleted", {host}};
+      return {"journey.replica-deleted", {acting_broker}};
     case topic_deleted:
       return {"journey.topic-deleted", {{"topic", view.names().topic(step.partition.topic)}}};
     case delivered:
@@ -112,7 +132,7 @@ std::optional<RecordName> parse_record_name(std::string_view text) {
   const std::string_view digits = text.substr(hash + 1);
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), index);
   if (error != std::errc{} || end != digits.data() + digits.size() || index < 0) return std::nullopt;
-  return RecordName{std::string{text.substr(0, hash)}, index};
+  return RecordName{.producer = std::string{text.substr(0, hash)}, .index = index};
 }
 
 std::vector<RecordEvent> record_events(const View& view, const Trail& trail) {
@@ -122,12 +142,17 @@ std::vector<RecordEvent> record_events(const View& view, const Trail& trail) {
   bool was_appended = false;
   for (const TrailStep& step : trail.steps) {
     was_appended = was_appended || step.kind == appended;
+    // Before the first append, no leader can have the record.
     if (step.kind == leader_without_record && !was_appended) continue;
     if (Message message = step_message(view, trail, step, driver))
-      events.push_back({step.at, step.event, std::move(message), is_minor_step(step.kind)});
-    if (step.kind == error && step.number > 0)
       events.push_back(
-          {step.at, step.event, {"journey.repeated", {{"until", step.until}, {"count", step.number}}}, true});
+          {.at = step.at, .event = step.event, .message = std::move(message), .is_minor = is_minor_step(step.kind)});
+    const bool is_repeated_error = step.kind == error && step.number > 0;
+    if (is_repeated_error)
+      events.push_back({.at = step.at,
+                        .event = step.event,
+                        .message = {"journey.repeated", {{"until", step.until}, {"count", step.number}}},
+                        .is_minor = true});
   }
   return events;
 }

@@ -1,4 +1,4 @@
-// Words the trail of a record for `why`.
+// Turns the trail of a record, the recorded steps from send() to its deliveries, into the messages that `why` prints.
 #pragma once
 
 #include <cstdint>
@@ -20,9 +20,9 @@ std::optional<RecordName> parse_record_name(std::string_view text);
 /// One event in the history of a record.
 struct RecordEvent {
   Instant at{};
-  std::uint64_t event = 0;
+  std::uint64_t event = 0;  // the number of the simulation event
   Message message;
-  bool is_minor = false;  // an attempt or a copy, which a short history leaves out
+  bool is_minor = false;  // a detail such as a retry or a replication, which a short history leaves out
 };
 
 /// The steps up to the deliveries. The states at the end of the run are left out.

@@ -9,12 +9,15 @@ namespace kafkasim::sim {
 
 RecordHistory::RecordHistory(const std::shared_ptr<const Scenario>& scenario, const RecordName& record,
                              bool has_own_thread) {
-  try {
-    if (has_own_thread) thread_.emplace([this, scenario, record] { follow(scenario, record); });
-  } catch (const std::system_error&) {  // the caller's thread gives the same result
-    has_own_thread = false;
+  if (!has_own_thread) {
+    follow(scenario, record);
+    return;
   }
-  if (!has_own_thread) follow(scenario, record);
+  try {
+    thread_.emplace([this, scenario, record] { follow(scenario, record); });
+  } catch (const std::system_error&) {  // the system cannot start a thread
+    follow(scenario, record);
+  }
 }
 
 void RecordHistory::follow(const std::shared_ptr<const Scenario>& scenario, const RecordName& record) {
@@ -33,7 +36,7 @@ void RecordHistory::follow(const std::shared_ptr<const Scenario>& scenario, cons
 }
 
 void RecordHistory::add_to(Answer& answer) {
-  thread_.reset();
+  thread_.reset();  // waits for the thread
   if (error_) std::rethrow_exception(error_);
   answer.place = place_;
   answer.record_events = events_;

@@ -1,4 +1,4 @@
-// Repeats a run to follow one record. The reruns of the answer need not wait for it.
+// Repeats a run to follow one record. That run can have its own thread, so that the reruns need not wait for it.
 #pragma once
 
 #include <exception>
@@ -27,7 +27,7 @@ class RecordHistory {
   std::string place_;
   std::vector<RecordEvent> events_;
   std::exception_ptr error_;
-  std::optional<Thread> thread_;  // the last member, so that it ends first
+  std::optional<Thread> thread_;  // the last member, so that the thread ends before the other members do
 };
 
 }  // namespace kafkasim::sim

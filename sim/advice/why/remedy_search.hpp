@@ -7,11 +7,13 @@
 
 namespace kafkasim::sim {
 
-/// Begins the reruns that each search needs: those without a change, without each fault, and with the changes for the
-/// cause. It returns when the symptom has its metric, or false if the reruns have nothing to measure.
+/// Starts the reruns that each search needs: the one without a change, those without each fault, and those with the
+/// changes for the finding's cause. Waits only until the metric that measures the symptom is chosen. Returns false if
+/// the reruns have neither a metric nor an expectation to judge.
 bool begin_reruns(Reruns& reruns, const Finding& finding);
 
-/// If `finding` has no cause, a setting whose default prevents the symptom becomes its cause.
+/// Returns the tested changes that are worth reporting. Call begin_reruns() first. If `finding` has no cause, and the
+/// default of a setting prevents the symptom, the search stores that setting in `finding` as its cause.
 std::vector<Remedy> find_remedies(Reruns& reruns, Finding& finding, const RemedyListener& listener = {});
 
 }  // namespace kafkasim::sim

@@ -1,35 +1,51 @@
 #include "sim/advice/why/remedy_tests.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "sim/advice/fixes/proposals.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// The listener gets each batch, so a batch is about as long as a user waits for the next line.
+// The listener gets the results after each batch, so the work of a batch limits how long a user waits for the next
+// line.
 std::size_t batch_size(const Reruns& reruns) {
-  constexpr std::int64_t kWorkOfBatch = 1'500'000;
+  constexpr std::int64_t kWorkOfBatch = 1'500'000;  // in simulated events
+  constexpr std::int64_t kSmallestBatch = 2;
   if (reruns.plan.budget == nullptr) return SIZE_MAX;
-  return static_cast<std::size_t>(std::max<std::int64_t>(2, kWorkOfBatch / work_of(*reruns.before)));
+  return static_cast<std::size_t>(std::max(kSmallestBatch, kWorkOfBatch / work_of(*reruns.before)));
 }
 
-bool is_wanted(const Remedy& remedy, Reported reported) {
-  if (reported == Reported::fixes)
+// The proposals that the mode tests, in the order of their priority.
+std::vector<Proposal> proposals_to_test(const std::vector<Proposal>& proposals, RemedyTestMode mode) {
+  const bool wants_weaker = mode == RemedyTestMode::weaker_guarantees;
+  std::vector<Proposal> chosen;
+  for (const ChangePriority priority : {ChangePriority::first, ChangePriority::usual, ChangePriority::last})
+    for (const Proposal& proposal : proposals)
+      if (proposal.priority == priority && proposal.weakens_guarantee() == wants_weaker) chosen.push_back(proposal);
+  return chosen;
+}
+
+bool is_reported_in_mode(const Remedy& remedy, RemedyTestMode mode) {
+  if (mode == RemedyTestMode::report_fixes)
     return (is_fix(remedy) && !remedy.helps_by_chance()) || remedy.is<outcomes::DependsOnTarget>();
-  return reported != Reported::gains || (remedy.group() <= OutcomeGroup::no_help && !remedy.is_worse());
+  if (mode == RemedyTestMode::report_harmless) return remedy.group() <= OutcomeGroup::no_help && !remedy.is_worse();
+  return true;
 }
 
-// Whether a pair of changes says nothing new after one of its changes alone.
+// Whether a pair of changes achieves no more than `single`, which must be one of its two changes.
 bool is_covered_by(const Remedy& pair, const Remedy& single) {
-  const bool is_part = !single.proposal.prerequisite && (single.proposal.change == pair.proposal.change ||
-                                                         single.proposal.change == pair.proposal.prerequisite);
-  const bool both_depend_on_target = single.is<outcomes::DependsOnTarget>() && pair.is<outcomes::DependsOnTarget>();
+  if (single.proposal.prerequisite) return false;
+  const Change& change = single.proposal.change;
+  const bool is_part_of_pair = change == pair.proposal.change || change == pair.proposal.prerequisite;
+  if (!is_part_of_pair) return false;
   const bool only_pair_ends_wait = single.effect.remaining_wait && is_fix(pair) && !pair.effect.remaining_wait;
-  return is_part && (is_fix(single) || both_depend_on_target) && !only_pair_ends_wait;
+  if (only_pair_ends_wait) return false;
+  const bool both_depend_on_target = single.is<outcomes::DependsOnTarget>() && pair.is<outcomes::DependsOnTarget>();
+  return is_fix(single) || both_depend_on_target;
 }
 
+// A proposal with a prerequisite is a pair of changes.
 bool is_needless_pair(const Remedy& remedy, const std::vector<Remedy>& tried) {
   return remedy.proposal.prerequisite &&
          std::ranges::any_of(tried, [&](const Remedy& single) { return is_covered_by(remedy, single); });
@@ -39,34 +55,46 @@ bool is_needless_pair(const Remedy& remedy, const std::vector<Remedy>& tried) {
 
 bool is_fix(const Remedy& remedy) { return remedy.removes_symptom() && !remedy.proposal.weakens_guarantee(); }
 
-void RemedyTests::test(const std::vector<Proposal>& proposals, Reported reported) {
+void RemedyTests::test(const std::vector<Proposal>& proposals, RemedyTestMode mode) {
   std::vector<Proposal> batch;
-  for (const ChangePriority priority : {ChangePriority::first, ChangePriority::usual, ChangePriority::last})
-    for (const Proposal& proposal : proposals) {
-      if (proposal.priority != priority || proposal.weakens_guarantee() != (reported == Reported::weaker)) continue;
-      const auto is_same = [&](const Proposal& other) { return other.has_same_changes(proposal); };
-      if (was_tried(proposal) || std::ranges::any_of(batch, is_same)) continue;
-      if (reruns_.plan.affordable(batch.size() + 1, *reruns_.before) > batch.size()) batch.push_back(proposal);
-      if (batch.size() == batch_size(reruns_)) test_batch(std::exchange(batch, {}), reported);
+  for (const Proposal& proposal : proposals_to_test(proposals, mode)) {
+    const auto is_same = [&](const Proposal& other) { return other.has_same_changes(proposal); };
+    if (was_tried(proposal) || std::ranges::any_of(batch, is_same)) continue;
+    if (can_afford(batch.size() + 1)) batch.push_back(proposal);
+    if (batch.size() == batch_size(reruns_)) {
+      test_batch(batch, mode);
+      batch.clear();
     }
-  if (!batch.empty()) test_batch(batch, reported);
+  }
+  if (!batch.empty()) test_batch(batch, mode);
 }
 
-void RemedyTests::test_batch(const std::vector<Proposal>& proposals, Reported reported) {
+void RemedyTests::test_batch(const std::vector<Proposal>& proposals, RemedyTestMode mode) {
   const std::vector<Remedy> results = try_changes(reruns_, proposals, seeds_);
   tried_.append_range(results);
-  std::vector<Remedy> news;
-  std::vector<Proposal> next_values;
+  std::vector<Remedy> to_report;
+  for (const Remedy& remedy : results)
+    if (is_reported_in_mode(remedy, mode) && !is_needless_pair(remedy, tried_)) to_report.push_back(remedy);
+  reported_.append_range(to_report);
+  if (listener_) listener_(to_report);
+  test(next_values(results), mode);
+}
+
+// For each change that only reduces the symptom, the proposal that moves the same number one step further.
+std::vector<Proposal> RemedyTests::next_values(const std::vector<Remedy>& results) const {
+  std::vector<Proposal> next;
   for (const Remedy& remedy : results) {
-    if (is_wanted(remedy, reported) && !is_needless_pair(remedy, tried_)) news.push_back(remedy);
     if (!remedy.is<outcomes::Reduces>()) continue;
     const std::vector<Proposal> further =
         further_values(remedy.proposal, fix_subject(*reruns_.scenario, finding_, reruns_.symptom));
-    if (!further.empty()) next_values.push_back(further.front());
+    if (!further.empty()) next.push_back(further.front());
   }
-  reported_.append_range(news);
-  if (listener_) listener_(news);
-  test(next_values, reported);
+  return next;
+}
+
+// If the budget does not allow so many reruns, it records that it has cut the search.
+bool RemedyTests::can_afford(std::size_t rerun_count) const {
+  return reruns_.plan.affordable(rerun_count, *reruns_.before) >= rerun_count;
 }
 
 bool RemedyTests::was_tried(const Proposal& proposal) const {

@@ -1,4 +1,5 @@
-// Tests the proposals of one search, each at most once, and keeps the results that are worth reporting.
+// Tests the proposals of one search, each at most once, and keeps the results that are worth reporting. A proposal
+// is an untested change of the scenario, and a remedy is a proposal with the outcome of its reruns.
 #pragma once
 
 #include <cstdint>
@@ -12,15 +13,16 @@ namespace kafkasim::sim {
 /// Gets the results of the changes that were just tested.
 using RemedyListener = std::function<void(const std::vector<Remedy>&)>;
 
-/// The results that a phase of the search reports. Only `weaker` tests the changes that weaken a guarantee.
-enum class Reported : std::uint8_t {
-  all,
-  weaker,  // all, and it tests no other change
-  gains,   // all but those that make something worse, because nothing in the run suggests these changes
-  fixes    // those that help with most seeds
+/// Which proposals a phase of the search tests, and which results it reports. The first three modes skip the proposals
+/// that weaken a guarantee.
+enum class RemedyTestMode : std::uint8_t {
+  report_all,
+  report_harmless,   // reports the conclusive results that make nothing worse, whether or not they help
+  report_fixes,      // reports the fixes that do not help by chance, and those that depend on the target of a fault
+  weaker_guarantees  // tests only the proposals that weaken a guarantee, and reports all results
 };
 
-/// A change that weakens a guarantee is no fix, because it helps whatever the cause is.
+/// A fix removes the symptom. A change that weakens a guarantee is no fix, because it helps whatever the cause is.
 bool is_fix(const Remedy& remedy);
 
 class RemedyTests {
@@ -28,15 +30,17 @@ class RemedyTests {
   RemedyTests(Reruns& reruns, const Finding& finding, const RemedyListener& listener)
       : reruns_{reruns}, finding_{finding}, listener_{listener} {}
 
-  /// Tests as many as the budget allows, those that correct the design first. A number that helps in part then gets its
-  /// next usual value.
-  void test(const std::vector<Proposal>& proposals, Reported reported);
+  /// Tests as many proposals as the budget allows, in the order of their priority. If a new value of a number only
+  /// reduces the symptom, the next value in the same direction is tested too.
+  void test(const std::vector<Proposal>& proposals, RemedyTestMode mode);
 
   const std::vector<Remedy>& tried() const { return tried_; }
   const std::vector<Remedy>& reported() const { return reported_; }
 
  private:
-  void test_batch(const std::vector<Proposal>& proposals, Reported reported);
+  void test_batch(const std::vector<Proposal>& proposals, RemedyTestMode mode);
+  std::vector<Proposal> next_values(const std::vector<Remedy>& results) const;
+  bool can_afford(std::size_t rerun_count) const;
   bool was_tried(const Proposal& proposal) const;
 
   Reruns& reruns_;

@@ -12,17 +12,17 @@ namespace kafkasim::sim {
 
 struct VariantResults {
   std::vector<Result> results;  // in the order of the variants
-  std::string client{};         // the one that the user asks about; empty for the most affected one
+  std::string client{};         // the client that the user asks about; empty for the most affected client
 
-  /// The index of the variant that has the most of the subject, if any has it. Throws OutputError if the subject is an
-  /// expectation that no variant has.
+  /// The index of the variant in which the subject is worst, if any variant has it. Throws OutputError if the subject
+  /// is an expectation that no variant has.
   std::optional<std::size_t> most_affected(const WhySubject& subject) const;
 
   /// The problems of `result` that an answer mentions if the user has named no subject.
   std::vector<OtherProblem> problems_besides(const Result& result, const Answer& answer) const;
 
   /// Describes the other variants that have the symptom's client, but not the symptom.
-  std::vector<std::string> spared_variants(const Result& result, const Symptom& symptom) const;
+  std::vector<std::string> unaffected_variants(const Result& result, const Symptom& symptom) const;
 };
 
 }  // namespace kafkasim::sim

@@ -1,14 +1,17 @@
+// The steps:
+// 1. Run each variant once.
+// 2. Choose the variant to explain: the most affected one, or the one that has the record that the user has named.
+// 3. Explain the symptom from that run alone.
+// 4. Complete the answer with further runs, which trace a record, test the faults and search for fixes.
 #include "sim/advice/why/why.hpp"
 
 #include <algorithm>
-#include <memory>
 
-#include "sim/advice/reruns/focused_reruns.hpp"
 #include "sim/advice/symptoms/symptom_choice.hpp"
+#include "sim/advice/why/answer_completion.hpp"
 #include "sim/advice/why/early_confirmation.hpp"
 #include "sim/advice/why/named_record.hpp"
 #include "sim/advice/why/record_history.hpp"
-#include "sim/advice/why/remedy_search.hpp"
 #include "sim/advice/why/variant_results.hpp"
 #include "sim/api/run.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -32,20 +35,23 @@ Message awaited_sends(const Scenario& scenario, const Result& result, const std:
   return {};
 }
 
-// The client of `--of`, or the one in parentheses after a figure. A member stands for its group.
-std::string asked_client(const std::string& given, const WhySubject& subject, const Result& result) {
+// The client in parentheses after a figure, as the summary prints it. Empty if the parentheses name no client: the
+// summary also puts words such as "each" there.
+std::string client_in_subject(const WhySubject& subject, const Result& result) {
+  for (const std::string& client : clients_of(result))
+    if (subject.client == client || subject.client == say("summary.client.group-producers", {{"name", client}}))
+      return client;
+  return "";
+}
+
+// Checks the client of `--of`. A member, such as "billing/2", stands for its group. An instance of a producer stays.
+std::string client_of_option(const std::string& given, const Result& result) {
   const std::vector<std::string> known = clients_of(result);
-  if (given.empty()) {
-    // The summary also puts words such as "each" in parentheses.
-    for (const std::string& client : known)
-      if (subject.client == client || subject.client == say("summary.client.group-producers", {{"name", client}}))
-        return client;
-    return "";
-  }
-  const std::string whole = without_instance(given);
-  if (!std::ranges::contains(known, whole))
+  const std::string base_name = without_instance(given);
+  if (!std::ranges::contains(known, base_name))
     throw OutputError{"there is no producer or group '" + given + "'" + hint(given, known)};
-  return find_figures(result.delivery, whole) != nullptr ? whole : given;
+  const bool is_group = find_figures(result.delivery, base_name) != nullptr;
+  return is_group ? base_name : given;
 }
 
 // What a focused run has left out. It is empty for a whole run.
@@ -56,18 +62,16 @@ std::string caveat_of(const Result& result) {
 class WhyProcedure {
  public:
   WhyProcedure(const WhyQuestion& question, WhyListener& listener)
-      : question_{question},
-        subject_{question.subject},
-        listener_{listener},
-        jobs_{question.jobs == 0 ? all_cores() : question.jobs} {
-    if (subject_.kind != SymptomKind::controller) variants_.client = question.client;  // that kind concerns all clients
+      : question_{question}, subject_{question.subject}, listener_{listener}, jobs_{threads_for_question(question)} {
+    const bool concerns_all_clients = subject_.kind == SymptomKind::controller;
+    if (!concerns_all_clients) variants_.client = question.client;
   }
 
   std::variant<Answer, NoAnswer> run() {
     begin_early_confirmation();
-    if (!run_variants()) return NoAnswer{subject_, variants_.client};
+    if (!run_variants()) return NoAnswer{.subject = subject_, .client = variants_.client};
     listener_.variants_have_run(variants_.results);
-    variants_.client = asked_client(variants_.client, subject_, variants_.results.front());
+    resolve_client();
     if (subject_.expectation > 0 && std::ranges::any_of(variants_.results, &Result::has_unjudged))
       throw OutputError{say("why.unjudged")};
     if (subject_.is_record) return answer_about_record();
@@ -77,25 +81,14 @@ class WhyProcedure {
   }
 
  private:
-  WhatIfPlan plan_of(const Scenario& scenario) const {
-    WhatIfPlan plan{.file = question_.file,
-                    .overrides = question_.overrides,
-                    .variant = scenario.variant,
-                    .seed = scenario.seed,
-                    .jobs = jobs_,
-                    .show_progress = [this] { listener_.go_on(); },
-                    .extra_seed_range = question_.seed_range,
-                    .run = question_.rerun};
-    if (question_.extra_seeds) plan.extra_seeds = *question_.extra_seeds;
-    return plan;
-  }
-
+  // Starts reruns beside the first run. With several variants, the variant to explain is not yet known.
   void begin_early_confirmation() {
     if (question_.variants.size() > 1 || subject_.is_record) return;
     const ScenarioPtr& scenario = question_.variants.front();
-    early_.emplace(plan_of(*scenario), scenario, [subject = subject_, client = variants_.client](const Result& result) {
+    const auto choose_symptom = [subject = subject_, client = variants_.client](const Result& result) {
       return asked_symptom(result, subject, client);
-    });
+    };
+    early_confirmation_.emplace(plan_for_question(question_, *scenario, listener_), scenario, choose_symptom);
   }
 
   // Returns false if the listener has stopped the runs.
@@ -104,58 +97,83 @@ class WhyProcedure {
     const std::size_t count = question_.variants.size();
     variants_.results.resize(count);
     // Three variants on two cores finish sooner if all three start at once.
-    const bool at_once = question_.jobs == 0 && jobs_ > 1 && count <= kFewVariants;
+    const bool starts_all_at_once = question_.jobs == 0 && jobs_ > 1 && count <= kFewVariants;
+    const std::size_t threads = starts_all_at_once ? count : jobs_;
     return run_ordered(
-        count, at_once ? count : jobs_,
+        count, threads,
         {.work = [this](std::size_t i) { variants_.results[i] = run_scenario(question_.variants[i], {}).value(); },
          .done = [](std::size_t) { return true; },
          .waiting = [this] { return listener_.go_on(); }});
   }
 
+  void resolve_client() {
+    const Result& result = variants_.results.front();
+    if (variants_.client.empty())
+      variants_.client = client_in_subject(subject_, result);
+    else
+      variants_.client = client_of_option(variants_.client, result);
+  }
+
   NoAnswer no_answer() const {
-    const Scenario& first = *question_.variants.front();
-    NoAnswer none{subject_, variants_.client, variants_.results};
+    const Scenario& first_variant = *question_.variants.front();
+    NoAnswer none{.subject = subject_, .client = variants_.client, .results = variants_.results};
     for (const Result& result : none.results)
       if (none.caveat.empty()) none.caveat = caveat_of(result);
-    none.from_journal = first.outside != nullptr;
-    if (subject_.text.empty() || subject_.kind == SymptomKind::reordered)
-      none.order = keyless_order(first, none.client);
-    if (none.order.note) none.tree = tree_of_run(first, question_.text, question_.overrides, {});
+    none.from_journal = first_variant.outside != nullptr;
+    const bool may_concern_order = subject_.text.empty() || subject_.kind == SymptomKind::reordered;
+    if (may_concern_order) none.order = keyless_order(first_variant, none.client);
+    if (none.order.note) none.tree = tree_of_run(first_variant, question_.text, question_.overrides, {});
     return none;
   }
 
   Answer answer_about_problem(std::size_t variant) {
     const Result& result = variants_.results[variant];
     Answer answer = explain_symptom(variant, asked_symptom(result, subject_, variants_.client).value());
-    if (answer.finding.example >= 0) follow_record(variant, {answer.finding.client, answer.finding.example}, answer);
+    const bool has_example_record = answer.finding.example >= 0;
+    if (has_example_record)
+      begin_record_trace(variant, {.producer = answer.finding.client, .index = answer.finding.example}, answer);
     answer.states_figure = subject_.figure != Figure::none;
-    const SymptomKind kind = answer.symptom.kind;
-    if (!answer.states_figure && subject_.kind && subject_.kind != kind && kind != SymptomKind::passed)
+    if (!answer.states_figure && is_other_kind_than_asked(answer.symptom.kind))
       answer.absent_problem = {"why.nearest-harm", {{"subject", subject_.text}, {"of", variants_.client}}};
-    return completed(variant, std::move(answer));
+    complete(variant, answer);
+    return answer;
   }
 
-  // If a variant loses the record, the answer explains the loss in the first such variant.
+  // If the run lacks the kind of symptom that the user has named, the answer explains the closest kind. The kind
+  // `passed`, records from before the start of a group, counts as what the user has asked for.
+  bool is_other_kind_than_asked(SymptomKind explained) const {
+    return subject_.kind && subject_.kind != explained && explained != SymptomKind::passed;
+  }
+
+  // The answer explains the loss in the first variant that loses the record. If no variant loses the record, the answer
+  // is its history in the first variant that has it.
   Answer answer_about_record() {
-    std::optional<std::pair<std::size_t, RecordName>> first;  // the first variant that has the record
+    struct RecordInVariant {
+      std::size_t variant;
+      RecordName record;
+    };
+    std::optional<RecordInVariant> first_found;
     for (std::size_t variant = 0; variant < question_.variants.size(); ++variant) {
       const std::optional<RecordName> record = record_named(question_.variants[variant], subject_.text);
       if (!record) continue;
       if (was_lost(question_.variants[variant], *record)) return answer_about_lost_record(variant, *record);
-      if (!first) first = {variant, *record};
+      if (!first_found) first_found = RecordInVariant{.variant = variant, .record = *record};
     }
-    if (!first) throw OutputError{say("why.no-record-at", {{"place", subject_.text}})};
-    return history_of_record(first->first, first->second);
+    if (!first_found) throw OutputError{say("why.no-record-at", {{"place", subject_.text}})};
+    return history_of_record(first_found->variant, first_found->record);
   }
 
   Answer answer_about_lost_record(std::size_t variant, const RecordName& record) {
-    Answer answer = explain_symptom(variant, {SymptomKind::lost, record.producer});
-    follow_record(variant, record, answer);
+    Answer answer = explain_symptom(variant, {.kind = SymptomKind::lost, .client = record.producer});
+    begin_record_trace(variant, record, answer);
     answer.names_record = true;
-    answer.harm = std::exchange(answer.headline, {"why.record-lost", {{"record", record.text()}}});
-    return completed(variant, std::move(answer));
+    answer.harm = answer.headline;
+    answer.headline = {"why.record-lost", {{"record", record.text()}}};
+    complete(variant, answer);
+    return answer;
   }
 
+  // A record that was not lost has no symptom, so this answer needs no reruns.
   Answer history_of_record(std::size_t variant, const RecordName& record) {
     const Scenario& scenario = *question_.variants[variant];
     Answer answer;
@@ -163,8 +181,8 @@ class WhyProcedure {
     answer.variant = scenario.variant;
     answer.seed = scenario.seed;
     answer.caveat = caveat_of(variants_.results[variant]);
-    follow_record(variant, record, answer);
-    history_->add_to(answer);
+    begin_record_trace(variant, record, answer);
+    record_history_->add_to(answer);
     if (answer.record_events.empty()) throw OutputError{say("why.no-such-record", {{"record", record.text()}})};
     answer.symptom.client = record.producer;
     answer.names_record = true;
@@ -180,92 +198,31 @@ class WhyProcedure {
     const Result& result = variants_.results[variant];
     Answer answer = explain(result, asked);
     const Symptom& symptom = answer.symptom;
-    if (symptom.number > 0 && !answer.finding.symptom)
+    const bool names_one_wait = symptom.number > 0;  // as in `why outage:2`
+    if (names_one_wait && !answer.finding.symptom)
       throw OutputError{
           say("why.no-such-wait", {{"harm", name(symptom.kind)}, {"number", symptom.number}, {"of", symptom.client}})};
     if (subject_.text.empty()) answer.other_problems = variants_.problems_besides(result, answer);
-    answer.unaffected_variants = variants_.spared_variants(result, symptom);
+    answer.unaffected_variants = variants_.unaffected_variants(result, symptom);
     answer.from_journal = scenario.outside != nullptr;
     answer.caveat = caveat_of(result);
     if (symptom.kind == SymptomKind::latency) answer.throughput = awaited_sends(scenario, result, symptom.client);
     return answer;
   }
 
-  // The run that follows the record goes on beside the reruns.
-  void follow_record(std::size_t variant, const RecordName& record, Answer& answer) {
+  // The run that traces the record goes on beside the reruns, if there is a thread for it.
+  void begin_record_trace(std::size_t variant, const RecordName& record, Answer& answer) {
     answer.record = record.text();
-    history_.emplace(question_.variants[variant], record, jobs_ > 1);
+    const bool has_own_thread = jobs_ > 1;
+    record_history_.emplace(question_.variants[variant], record, has_own_thread);
   }
 
-  // Adds the record and the reruns. A journal cannot be rerun with a change, and a rerun must not prevent something
-  // that an expectation asks for.
-  Answer completed(std::size_t variant, Answer answer) {
-    if (history_ && !answer.has_cause()) history_->add_to(answer);  // it then stands in for the cause
-    is_harm_pending_ = answer.has_second_cause();                   // the reruns can still remove that one
-    if (!is_harm_pending_) listener_.harm_is_known(answer);
-    if (answer.from_journal || answer.symptom.expects_more)
-      report_evidence(answer);
-    else
-      add_reruns(question_.variants[variant], variants_.results[variant], answer);
-    return answer;
-  }
-
-  void report_evidence(Answer& answer) {
-    if (history_) history_->add_to(answer);
-    if (is_harm_pending_) listener_.harm_is_known(answer);
-    listener_.evidence_is_known(answer);
-  }
-
-  // The reruns of a long scenario are focused ones, which whole runs then confirm.
-  void add_reruns(const ScenarioPtr& scenario, const Result& before, Answer& answer) {
-    Reruns whole{plan_of(*scenario), scenario, before, answer.symptom};
-    if (before.coverage && !before.coverage->pauses.empty()) whole.plan.focus = before.coverage->pauses;
-    if (early_) whole.adopt(early_->take());
-    const std::unique_ptr<Reruns> focused = focused_reruns(whole);
-    if (focused)
-      for (const LoadPause& pause : *focused->plan.focus) answer.left_out += pause.end - pause.begin;
-    Reruns& reruns = focused ? *focused : whole;
-    if (!question_.extra_seeds && !question_.is_complete) limit_effort(reruns);
-
-    answer.is_unmeasured = !begin_reruns(reruns, answer.finding);
-    answer.symptom = reruns.symptom;
-    if (answer.is_unmeasured) return report_evidence(answer);
-    answer.tree = tree_of_run(*scenario, question_.text, question_.overrides, {});
-    answer.measure = measure_of(before, answer);
-    answer.blame = test_blame(reruns, answer.finding);
-    answer.test_second_cause(before);
-    report_evidence(answer);
-    add_remedies(reruns, whole, answer);
-    if (question_.is_complete && !reruns.plan.focus) add_fault_window(reruns.plan, before, answer);
-  }
-
-  // Whole runs can still correct the verdict of a focused one, so the listener gets those changes only at the end.
-  void add_remedies(Reruns& reruns, Reruns& whole, Answer& answer) {
-    const RemedyListener report = [&](const std::vector<Remedy>& remedies) {
-      listener_.changes_are_tested(answer, remedies);
-    };
-    answer.remedies = find_remedies(reruns, answer.finding, reruns.plan.focus ? nullptr : report);
-    answer.is_shortened = budget_.has_shortened;
-    if (!reruns.plan.focus) return;
-    confirm_with_whole_runs(whole, answer.remedies);
-    report(answer.remedies);
-  }
-
-  // Only a harm to records depends on the exact time of its fault.
-  static void add_fault_window(const WhatIfPlan& plan, const Result& before, Answer& answer) {
-    const Finding& finding = answer.finding;
-    if (severity_of(answer.symptom.kind) == SymptomSeverity::delay || finding.to == kNever ||
-        answer.blame.needed.empty())
-      return;
-    answer.fault_window =
-        find_fault_window(plan, before, answer.symptom, answer.blame.needed, std::max(finding.to, finding.stamp.at));
-  }
-
-  // A run with a story takes about twice as long as a rerun. The metric and the record take one run each.
-  void limit_effort(Reruns& reruns) {
-    std::int64_t done = (history_ ? 2 : 1) * work_of(*reruns.before);
-    for (const Result& variant : variants_.results) done += 2 * work_of(variant);
-    limit_search(reruns.plan, budget_, done, *reruns.before);
+  void complete(std::size_t variant, Answer& answer) {
+    const RunsBeforeReruns runs{.results = variants_.results,
+                                .explained_variant = variant,
+                                .record_history = record_history_ ? &*record_history_ : nullptr,
+                                .early_confirmation = early_confirmation_ ? &*early_confirmation_ : nullptr};
+    complete_answer(question_, runs, listener_, answer);
   }
 
   const WhyQuestion& question_;
@@ -273,10 +230,8 @@ class WhyProcedure {
   WhyListener& listener_;
   std::size_t jobs_;
   VariantResults variants_;
-  SearchBudget budget_;
-  bool is_harm_pending_ = false;  // the listener gets the harm only with the evidence
-  std::optional<RecordHistory> history_;
-  std::optional<EarlyConfirmation> early_;
+  std::optional<RecordHistory> record_history_;
+  std::optional<EarlyConfirmation> early_confirmation_;
 };
 
 }  // namespace

@@ -17,28 +17,34 @@
 namespace kafkasim::sim {
 
 struct WhyQuestion {
-  std::string file, text;  // of the scenario
+  // The scenario.
+  std::string file, text;  // its path and its content
   Overrides overrides;
-  std::vector<ScenarioPtr> variants;  // as they were loaded with these; all have the same seed
+  std::vector<ScenarioPtr> variants;  // loaded from `text` with `overrides`; all have the same seed
+
+  // What the user asks about.
   WhySubject subject{};
-  std::string client{};  // empty for the most affected one
-  /// The number of extra seeds that must confirm a fix. Without it, the search limits its work.
-  std::optional<std::size_t> extra_seeds{};
-  std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range{};  // see WhatIfPlan::extra_seed_range
-  bool is_complete = false;  // the search has no limit, and the answer gets the window of its fault
-  std::size_t jobs = 0;      // the number of threads; 0 means all cores
-  ScenarioRunner rerun = run_what_if;
+  std::string client{};  // empty for the most affected client
+
+  // The effort of the search for fixes. The search has a budget unless `extra_seeds` or `is_complete` is set.
+  std::optional<std::size_t> extra_seeds{};  // the number of other seeds with which a fix must also help
+  /// The first and the last seed that may serve as an extra seed. The default is the seeds after the scenario's seed.
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range{};
+  bool is_complete = false;            // the answer also gets the injection times at which its fault does the harm
+  std::size_t jobs = 0;                // the number of threads; 0 means all cores
+  ScenarioRunner rerun = run_what_if;  // performs each rerun; a test can replace it
 };
 
-/// Gets the parts of an answer in this order, each as soon as it is known. The calling thread calls it.
+/// Gets the parts of an answer in this order, each as soon as it is known. All calls come from the thread that
+/// has called ask_why().
 class WhyListener {
  public:
   virtual ~WhyListener() = default;
-  /// Called a few times a second. False stops the first runs, and there is then no answer.
+  /// Called a few times a second. Returning false stops the first runs of the variants, which gives a NoAnswer.
   virtual bool go_on() { return true; }
   virtual void variants_have_run(const std::vector<Result>& /*results*/) {}
   virtual void harm_is_known(const Answer& /*answer*/) {}
-  /// The answer now has its record, and the reruns without each fault.
+  /// The answer now has the trace of its record, and the results of the reruns without each fault.
   virtual void evidence_is_known(const Answer& /*answer*/) {}
   virtual void changes_are_tested(const Answer& /*answer*/, const std::vector<Remedy>& /*remedies*/) {}
 };
@@ -47,11 +53,11 @@ class WhyListener {
 struct NoAnswer {
   WhySubject subject;
   std::string client;
-  std::vector<Result> results{};  // of each variant
-  std::string caveat{};           // of a focused result
-  bool from_journal = false;
-  KeylessOrder order{};  // only if the question may be about the order of records
-  Node tree{};           // of the scenario, if `order` has changes
+  std::vector<Result> results{};  // one for each variant
+  std::string caveat{};           // says what a run has left out, if it was focused
+  bool from_journal = false;      // the run comes from a journal
+  KeylessOrder order{};           // set only if the question may be about the order of records
+  Node tree{};                    // the scenario's YAML; set only if `order` has changes
 };
 
 /// Throws OutputError if the scenario has no such client, expectation, wait or record.

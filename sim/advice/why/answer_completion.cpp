@@ -1,0 +1,159 @@
+// The steps:
+// 1. Report the harm.
+// 2. Choose the metric that measures the symptom, rerun without each fault, and report the evidence.
+// 3. Search for fixes, and report them.
+// 4. On request, find the injection times at which the fault causes the symptom.
+//
+// The reruns of a long scenario are focused: they leave out the load of the times in which the cluster is healthy.
+// Whole runs, which have all the load, then confirm the changes that have helped.
+#include "sim/advice/why/answer_completion.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "sim/advice/reruns/focused_reruns.hpp"
+#include "sim/advice/why/remedy_search.hpp"
+#include "sim/advice/why/rerun_measure.hpp"
+#include "sim/common/util/parallel.hpp"
+#include "sim/record/result/coverage.hpp"
+#include "sim/scenario/edit/scenario_tree.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+class AnswerCompletion {
+ public:
+  AnswerCompletion(const WhyQuestion& question, const RunsBeforeReruns& runs, WhyListener& listener, Answer& answer)
+      : question_{question},
+        runs_{runs},
+        scenario_{question.variants[runs.explained_variant]},
+        original_{runs.results[runs.explained_variant]},
+        listener_{listener},
+        answer_{answer} {}
+
+  void run() {
+    // Without a cause, the trace of the record is the explanation, so the listener needs it together with the harm.
+    if (!answer_.has_cause()) add_record_trace();
+    // The reruns can still remove a second cause. The listener then gets the harm only after those reruns.
+    is_harm_deferred_ = answer_.has_second_cause();
+    if (!is_harm_deferred_) listener_.harm_is_known(answer_);
+    // A journal cannot be rerun with a change, and a fix must not prevent a problem that an expectation asks for.
+    if (answer_.from_journal || answer_.symptom.expects_more)
+      report_evidence();
+    else
+      add_reruns();
+  }
+
+ private:
+  void add_record_trace() {
+    if (runs_.record_history != nullptr) runs_.record_history->add_to(answer_);
+  }
+
+  void report_evidence() {
+    add_record_trace();
+    if (is_harm_deferred_) listener_.harm_is_known(answer_);
+    listener_.evidence_is_known(answer_);
+  }
+
+  void add_reruns() {
+    Reruns whole{plan_for_question(question_, *scenario_, listener_), scenario_, original_, answer_.symptom};
+    // If the original run is focused itself, its reruns must pause the load at the same times.
+    if (original_.coverage && !original_.coverage->pauses.empty()) whole.plan.focus = original_.coverage->pauses;
+    if (runs_.early_confirmation != nullptr) whole.adopt(runs_.early_confirmation->take());
+    const std::unique_ptr<Reruns> focused = focused_reruns(whole);
+    if (focused)
+      for (const LoadPause& pause : *focused->plan.focus) answer_.left_out += pause.end - pause.begin;
+    Reruns& reruns = focused ? *focused : whole;
+    if (!question_.extra_seeds && !question_.is_complete) set_budget(reruns);
+
+    answer_.is_unmeasured = !begin_reruns(reruns, answer_.finding);
+    answer_.symptom = reruns.symptom;  // now has its metric
+    if (answer_.is_unmeasured) {
+      report_evidence();
+      return;
+    }
+    answer_.tree = tree_of_run(*scenario_, question_.text, question_.overrides, {});
+    answer_.measure = measure_of(original_, answer_);
+    answer_.blame = test_blame(reruns, answer_.finding);
+    answer_.test_second_cause(original_);
+    report_evidence();
+
+    if (reruns.plan.focus) {
+      add_remedies_from_focused_reruns(reruns, whole);
+      return;
+    }
+    add_remedies(reruns);
+    if (question_.is_complete) add_fault_window(reruns.plan);
+  }
+
+  // The runs outside the search count against the time that the user waits, so their work reduces the budget.
+  void set_budget(Reruns& reruns) {
+    constexpr std::int64_t kRerunsPerFirstRun = 2;  // a first run also builds its story, and takes about twice as long
+    const std::int64_t work_of_rerun = work_of(*reruns.before);
+    std::int64_t work_outside_search = work_of_rerun;  // the rerun that chooses the metric
+    if (runs_.record_history != nullptr) work_outside_search += work_of_rerun;
+    for (const Result& first_run : runs_.results) work_outside_search += kRerunsPerFirstRun * work_of(first_run);
+    limit_search(reruns.plan, budget_, work_outside_search, *reruns.before);
+  }
+
+  void add_remedies(Reruns& reruns) {
+    const RemedyListener report = [this](const std::vector<Remedy>& remedies) {
+      listener_.changes_are_tested(answer_, remedies);
+    };
+    answer_.remedies = find_remedies(reruns, answer_.finding, report);
+    answer_.is_shortened = budget_.has_shortened;
+  }
+
+  // A whole run can still correct the outcome of a focused one, so the listener gets these changes only at the end.
+  void add_remedies_from_focused_reruns(Reruns& focused, Reruns& whole) {
+    answer_.remedies = find_remedies(focused, answer_.finding);
+    answer_.is_shortened = budget_.has_shortened;
+    confirm_with_whole_runs(whole, answer_.remedies);
+    listener_.changes_are_tested(answer_, answer_.remedies);
+  }
+
+  void add_fault_window(const WhatIfPlan& plan) {
+    const Finding& finding = answer_.finding;
+    // Only a harm to records depends on the exact time of its fault.
+    const bool harms_records = severity_of(answer_.symptom.kind) != SymptomSeverity::delay;
+    const bool has_ended = finding.to != kNever;
+    const bool needs_fault = !answer_.blame.needed.empty();
+    if (!harms_records || !has_ended || !needs_fault) return;
+    const Instant symptom_time = std::max(finding.to, finding.stamp.at);
+    answer_.fault_window = find_fault_window(plan, original_, answer_.symptom, answer_.blame.needed, symptom_time);
+  }
+
+  const WhyQuestion& question_;
+  const RunsBeforeReruns& runs_;
+  const ScenarioPtr& scenario_;
+  const Result& original_;  // the first run of `scenario_`
+  WhyListener& listener_;
+  Answer& answer_;
+  SearchBudget budget_;
+  bool is_harm_deferred_ = false;
+};
+
+}  // namespace
+
+std::size_t threads_for_question(const WhyQuestion& question) {
+  return question.jobs == 0 ? all_cores() : question.jobs;
+}
+
+WhatIfPlan plan_for_question(const WhyQuestion& question, const Scenario& scenario, WhyListener& listener) {
+  WhatIfPlan plan{.file = question.file,
+                  .overrides = question.overrides,
+                  .variant = scenario.variant,
+                  .seed = scenario.seed,
+                  .jobs = threads_for_question(question),
+                  .show_progress = [&listener] { listener.go_on(); },
+                  .extra_seed_range = question.seed_range,
+                  .run = question.rerun};
+  if (question.extra_seeds) plan.extra_seeds = *question.extra_seeds;
+  return plan;
+}
+
+void complete_answer(const WhyQuestion& question, const RunsBeforeReruns& runs, WhyListener& listener, Answer& answer) {
+  AnswerCompletion{question, runs, listener, answer}.run();
+}
+
+}  // namespace kafkasim::sim
