@@ -6,12 +6,13 @@
 namespace kafkasim::sim {
 namespace {
 
-// The keys of `on.failure` that belong to the present reaction to a failing record, and not to the new one.
-std::vector<std::string> keys_of_former_reaction(const FailureSpec& failure, const std::string& reaction) {
+// A reaction to a failing record is a value of `on.failure.then`, such as "skip". Returns the keys of `on.failure` that
+// belong to the current reaction and do not fit the new reaction.
+std::vector<std::string> keys_of_former_reaction(const FailureSpec& failure, const std::string& new_reaction) {
   std::vector<std::string> keys;
   if (!failure.retry_topics.empty()) keys.emplace_back("retry_topics");
   if (!failure.dead_letter.empty()) keys.emplace_back("dead_letter");
-  if (failure.retries > 0 && reaction == "retry") keys.emplace_back("retries");
+  if (failure.retries > 0 && new_reaction == "retry") keys.emplace_back("retries");
   return keys;
 }
 
@@ -20,6 +21,7 @@ std::vector<std::string> keys_of_former_reaction(const FailureSpec& failure, con
 std::optional<Change> ConflictingKeys::removal() const {
   if (keys.empty()) return std::nullopt;
   if (keys.size() == 1) return Change::removal({map.owner(), map.key() + "." + keys.front()});
+  // The value null removes a key, as in "{ retry_topics: null, dead_letter: null }".
   return Change{map, "{ " + joined(keys, ": null, ") + ": null }"};
 }
 
@@ -28,10 +30,11 @@ ConflictingKeys conflicting_keys(const Change& change, const Scenario& scenario)
   for (const GroupSpec& group : scenario.consumers) {
     if (path.owner() != KeyOwner::group(group.name)) continue;
     if (path.key() == "config.group.protocol" && change.yaml() == "consumer")
-      return {{path.owner(), "config"},
-              {"session.timeout.ms", "heartbeat.interval.ms", "partition.assignment.strategy"}};
+      return {.map = {path.owner(), "config"},
+              .keys = {"session.timeout.ms", "heartbeat.interval.ms", "partition.assignment.strategy"}};
     if (path.key() == "on.failure.then")
-      return {{path.owner(), "on.failure"}, keys_of_former_reaction(group.prototype.failure, change.yaml())};
+      return {.map = {path.owner(), "on.failure"},
+              .keys = keys_of_former_reaction(group.prototype.failure, change.yaml())};
   }
   return {};
 }

@@ -1,6 +1,7 @@
 #include "sim/advice/fixes/design_facts.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "core/base/lookup.hpp"
 #include "sim/run/world/traffic.hpp"
@@ -11,7 +12,8 @@ namespace kafkasim::sim {
 namespace {
 
 struct TopicTraffic {
-  std::int64_t records_per_1000s = 0, bytes_per_s = 0;
+  std::int64_t records_per_1000s = 0;
+  std::int64_t bytes_per_s = 0;
 };
 
 // What the producers with a fixed rate send to the topic while they all run.
@@ -19,13 +21,16 @@ TopicTraffic topic_traffic(const std::string& topic, const Scenario& scenario) {
   TopicTraffic traffic;
   for (const ProducerSpec& producer : scenario.producers) {
     if (!std::ranges::contains(producer.topics, topic)) continue;
-    const std::int64_t records = producer.rate.per_1000s / std::ssize(producer.topics);
-    traffic.records_per_1000s += records;
-    traffic.bytes_per_s += records / 1000 * producer.value_size.first;
+    const std::int64_t records_per_1000s = producer.rate.per_1000s / std::ssize(producer.topics);
+    const std::int64_t records_per_s = records_per_1000s / 1000;
+    const std::int64_t record_bytes = producer.value_size.first;  // the constant, or the distribution's first parameter
+    traffic.records_per_1000s += records_per_1000s;
+    traffic.bytes_per_s += records_per_s * record_bytes;
   }
   return traffic;
 }
 
+// Whether the producer starts after the run has begun. The producer of a pipeline starts with its group member.
 bool starts_later(const ProducerSpec& producer, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers)
     for (const MemberSpec& member : group.members)
@@ -34,7 +39,8 @@ bool starts_later(const ProducerSpec& producer, const Scenario& scenario) {
   return producer.manual_start || producer.start.low > Duration{};
 }
 
-// A new group copies only the library, the members and a constant processing time.
+// The fix that splits a group copies only its library, its number of members and a constant processing time. A group
+// that needs more than that cannot be split.
 bool can_be_split(const GroupSpec& group) {
   const MemberSpec& member = group.prototype;
   return !group.share() && !member.pipeline.on() && group.applications.empty() &&
@@ -42,12 +48,25 @@ bool can_be_split(const GroupSpec& group) {
 }
 
 bool is_quiet(const std::string& topic, const GroupSpec& group, const Scenario& scenario) {
-  constexpr std::int64_t kTimesTheRecords = 10;
-  std::int64_t others = 0;
+  constexpr std::int64_t kLeastRatio = 10;  // of the records of the other topics to those of a quiet topic
+  std::int64_t other_records = 0;
   for (const std::string& other : group.topics)
-    if (other != topic) others += topic_traffic(other, scenario).records_per_1000s;
-  const std::int64_t own = topic_traffic(topic, scenario).records_per_1000s;
-  return own > 0 && others >= kTimesTheRecords * own;
+    if (other != topic) other_records += topic_traffic(other, scenario).records_per_1000s;
+  const std::int64_t own_records = topic_traffic(topic, scenario).records_per_1000s;
+  return own_records > 0 && other_records >= kLeastRatio * own_records;
+}
+
+// Moves each follower that shares its rack with another replica to the first broker in a rack without a replica.
+void spread_followers_across_racks(std::vector<int>& replicas, const ClusterSpec& cluster) {
+  const auto replicas_in = [&](const std::string& rack) {
+    return std::ranges::count_if(replicas, [&](int id) { return cluster.racks.at(id) == rack; });
+  };
+  for (int& follower : replicas | std::views::drop(1)) {
+    for (const auto& [broker, rack] : cluster.racks) {
+      const bool is_in_unused_rack = broker <= cluster.last_broker() && replicas_in(rack) == 0;
+      if (is_in_unused_rack && replicas_in(cluster.racks.at(follower)) > 1) follower = broker;
+    }
+  }
 }
 
 }  // namespace
@@ -76,16 +95,7 @@ ReplicaLists filled_assignment(const TopicSpec& topic, int replicas, int first_b
 
 ReplicaLists assignment_across_racks(const TopicSpec& topic, const ClusterSpec& cluster) {
   ReplicaLists assignment = topic.assignment;
-  for (std::vector<int>& replicas : assignment) {
-    const auto replicas_in = [&](const std::string& rack) {
-      return std::ranges::count_if(replicas, [&](int id) { return cluster.racks.at(id) == rack; });
-    };
-    for (std::size_t follower = 1; follower < replicas.size(); ++follower)
-      for (const auto& [broker, rack] : cluster.racks)
-        if (broker <= cluster.last_broker() && replicas_in(rack) == 0 &&
-            replicas_in(cluster.racks.at(replicas[follower])) > 1)
-          replicas[follower] = broker;
-  }
+  for (std::vector<int>& replicas : assignment) spread_followers_across_racks(replicas, cluster);
   return assignment;
 }
 
@@ -110,32 +120,32 @@ const TopicSpec* topic_without_producer(const Scenario& scenario) {
 }
 
 const ProducerSpec* successor_of_producer(const FixSubject& subject) {
-  const ProducerSpec* first = subject.producer;
-  if (first == nullptr || first->transactional_id.empty()) return nullptr;
+  const ProducerSpec* predecessor = subject.producer;
+  if (predecessor == nullptr || predecessor->transactional_id.empty()) return nullptr;
   return find_element(subject.scenario.producers, [&](const ProducerSpec& other) {
+    if (other.transactional_id == predecessor->transactional_id || other.topics != predecessor->topics) return false;
     const bool can_use_transactions = !other.transactional_id.empty() || !other.pipeline.empty();
-    const bool has_one_instance = without_instance(other.name) == other.name;
-    return other.transactional_id != first->transactional_id && other.topics == first->topics && can_use_transactions &&
-           has_one_instance && starts_later(other, subject.scenario);
+    const bool has_one_instance = without_instance(other.name) == other.name;  // instances cannot share an id
+    return can_use_transactions && has_one_instance && starts_later(other, subject.scenario);
   });
 }
 
-std::optional<std::pair<std::string, int>> salted_key(const ProducerSpec& producer) {
+std::optional<SaltedKey> salted_key(const ProducerSpec& producer) {
   for (const auto& [key, partitions] : producer.partition.by_key) {
     const bool needs_escapes = key.find_first_of("\"\\") != std::string::npos;
-    if (partitions.size() > 1 && !needs_escapes) return std::pair{key, partitions.front()};
+    if (partitions.size() > 1 && !needs_escapes) return SaltedKey{.key = key, .first_partition = partitions.front()};
   }
   return std::nullopt;
 }
 
 Duration longest_busy_time(const GroupSpec& group, const Scenario& scenario) {
-  const auto high = [](const DistributionSpec& time) { return Duration{distribution_of(time).quantile(999, 1000)}; };
+  const auto p999 = [](const DistributionSpec& time) { return Duration{distribution_of(time).quantile(999, 1000)}; };
   Duration longest{};
   for (const MemberSpec& member : group.members)
     longest = std::max(
-        {longest, high(member.process), high(member.slow.process), high(member.process_poll), member.poll_every});
+        {longest, p999(member.process), p999(member.slow.process), p999(member.process_poll), member.poll_every});
   for (const Entry& entry : scenario.timeline)
-    if (const auto* slow = entry.get_if<verbs::Slow>()) longest = std::max(longest, high(slow->process));
+    if (const auto* slow = entry.get_if<verbs::Slow>()) longest = std::max(longest, p999(slow->process));
   return longest;
 }
 
@@ -144,28 +154,36 @@ std::vector<std::string> applications_that_leave(const FixSubject& subject) {
   if (subject.group == nullptr || subject.group->applications.size() < 2) return leaving;
   for (const GroupApplication& application : subject.group->applications)
     if (application.name != subject.group->name) leaving.push_back(application.name);
-  if (leaving.size() == subject.group->applications.size()) leaving.erase(leaving.begin());
+  const bool none_has_name_of_group = leaving.size() == subject.group->applications.size();
+  if (none_has_name_of_group) leaving.erase(leaving.begin());
   return leaving;
 }
 
 std::optional<std::string> quiet_topic(const FixSubject& subject) {
   if (subject.group == nullptr || !can_be_split(*subject.group)) return std::nullopt;
-  for (const std::string& partition : subject.finding.partition_names)
-    if (std::string topic = partition.substr(0, partition.rfind('-'));
-        is_quiet(topic, *subject.group, subject.scenario))
-      return topic;
+  for (const std::string& partition : subject.finding.partition_names) {
+    std::string topic = partition.substr(0, partition.rfind('-'));  // "orders-3" gives "orders"
+    if (is_quiet(topic, *subject.group, subject.scenario)) return topic;
+  }
   return std::nullopt;
 }
 
-const Entry* move_with_lowest_throttle(const Scenario& scenario) {
+const Entry* reassignment_with_lowest_throttle(const Scenario& scenario) {
   const Entry* lowest = nullptr;
-  std::int64_t rate = kUnlimited;
-  for (const Entry& entry : scenario.timeline)
-    if (const auto* move = entry.get_if<verbs::Reassign>(); move != nullptr && move->throttle.value_or(rate) < rate) {
-      lowest = &entry;
-      rate = move->throttle.value_or(rate);
-    }
+  std::int64_t lowest_rate = kUnlimited;
+  for (const Entry& entry : scenario.timeline) {
+    const auto* reassignment = entry.get_if<verbs::Reassign>();
+    if (reassignment == nullptr) continue;
+    const std::int64_t rate = reassignment->throttle.value_or(kUnlimited);
+    if (rate >= lowest_rate) continue;
+    lowest = &entry;
+    lowest_rate = rate;
+  }
   return lowest;
+}
+
+std::int64_t lowest_throttle(const Scenario& scenario) {
+  return reassignment_with_lowest_throttle(scenario)->get<verbs::Reassign>().throttle.value();
 }
 
 const verbs::AddPartitions* last_added_partitions(const TopicSpec& topic, const Scenario& scenario) {
@@ -174,10 +192,6 @@ const verbs::AddPartitions* last_added_partitions(const TopicSpec& topic, const 
     if (const auto* added = entry.get_if<verbs::AddPartitions>(); added != nullptr && added->topic.name == topic.name)
       last = added;
   return last;
-}
-
-std::int64_t lowest_throttle(const Scenario& scenario) {
-  return move_with_lowest_throttle(scenario)->get<verbs::Reassign>().throttle.value();
 }
 
 }  // namespace kafkasim::sim

@@ -1,3 +1,5 @@
+// A finding's `deciding_host` names the producer, group member, broker or queue whose behaviour caused the symptom. Its
+// `deciding_topic` names the topic in which that happened. Both take precedence over the client that has the symptom.
 #include "sim/advice/fixes/fix_subject.hpp"
 
 #include <algorithm>
@@ -13,17 +15,21 @@ const Spec* part_named(const std::vector<Spec>& specs, const std::string& name) 
   return find_element(specs, [&](const Spec& spec) { return spec.name == name; });
 }
 
-// The producer that the cause names comes first. For the symptom of a group, it is one that writes the group's input.
+// The deciding host, if it is a producer. Otherwise, for the symptom of a group, the first producer that writes to one
+// of the group's topics. For any other symptom, the producer that has the symptom.
 const ProducerSpec* producer_behind(const Scenario& scenario, const Finding& finding, const Symptom& symptom) {
   if (const ProducerSpec* named = part_named(scenario.producers, finding.deciding_host)) return named;
-  const GroupSpec* group = part_named(scenario.consumers, symptom.client);
-  return find_element(scenario.producers, [&](const ProducerSpec& producer) {
-    if (group == nullptr) return matches_client(producer.name, symptom.client);
-    return std::ranges::find_first_of(producer.topics, group->topics) != producer.topics.end();
-  });
+  if (const GroupSpec* group = part_named(scenario.consumers, symptom.client)) {
+    return find_element(scenario.producers, [&](const ProducerSpec& producer) {
+      return std::ranges::find_first_of(producer.topics, group->topics) != producer.topics.end();
+    });
+  }
+  return find_element(scenario.producers,
+                      [&](const ProducerSpec& producer) { return matches_client(producer.name, symptom.client); });
 }
 
-// The cause of a group's symptom can name a member of another group, such as a pipeline that feeds it.
+// The group that has the symptom, unless the deciding host is a member of another group, such as a pipeline that writes
+// the input of the first group. A member has a name such as "billing/2".
 const GroupSpec* group_behind(const Scenario& scenario, const Finding& finding, const Symptom& symptom) {
   const GroupSpec* affected = part_named(scenario.consumers, symptom.client);
   if (affected == nullptr) return nullptr;
@@ -42,7 +48,8 @@ std::string topic_behind(const FixSubject& subject) {
 }  // namespace
 
 FixSubject fix_subject(const Scenario& scenario, const Finding& finding, const Symptom& symptom) {
-  FixSubject subject{scenario, finding, symptom.kind == SymptomKind::controller};
+  FixSubject subject{
+      .scenario = scenario, .finding = finding, .is_about_controller = symptom.kind == SymptomKind::controller};
   if (subject.is_about_controller) return subject;
   subject.producer = producer_behind(scenario, finding, symptom);
   subject.group = group_behind(scenario, finding, symptom);

@@ -1,4 +1,4 @@
-// The parts of a scenario that a finding is about. The table of fixes changes these.
+// The parts of a scenario that a finding is about. A fix changes the keys of these parts.
 #pragma once
 
 #include <string>
@@ -12,12 +12,16 @@ namespace kafkasim::sim {
 struct FixSubject {
   const Scenario& scenario;
   const Finding& finding;
-  /// The symptom is a time without a working controller. No client, topic or timeline entry can change that.
+  /// Whether the symptom is a time without a working controller. No client, topic or timeline entry can change that,
+  /// so all pointers are null.
   bool is_about_controller = false;
+
   const ProducerSpec* producer = nullptr;
   const GroupSpec* group = nullptr;
   const TopicSpec* topic = nullptr;
-  std::string topic_name{};  // also of an internal topic, which the scenario need not declare
+  std::string topic_name{};  // is also set for an undeclared internal topic, for which `topic` is null
+
+  // A message queue other than Kafka, such as SQS, and its consumers
   const QueueSpec* queue = nullptr;
   const QueueGroupSpec* queue_consumers = nullptr;
 

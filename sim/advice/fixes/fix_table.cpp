@@ -1,3 +1,5 @@
+// Joins the rows for causes from table/ with the rows of this file, which are chosen by the kind of symptom. A row that
+// begins with `Fix{{},` names no cause. The order of the rows in each list is the order in which they are tried.
 #include "sim/advice/fixes/fix_table.hpp"
 
 #include <algorithm>
@@ -47,7 +49,8 @@ constexpr SymptomFix kSymptomFixes[] = {
     {SymptomKind::blocked, Fix{{}, lower(of::producer, "config.max.block.ms", "5000")}},
 };
 
-// Each of these corrects a design that makes records wait, so that they can also expire or stay unsent.
+// These fixes correct a design that makes records wait. A record that waits can also expire or stay unsent, so they are
+// tried for each delay and for failed sends.
 constexpr Fix kSlowDesignFixes[] = {
     Fix{{}, set(of::writer_of_tiny_transactions, "transaction.every", "100 records")},
     Fix{{}, set(of::producer, "partition", "{ others: hash }").only_if(when::bypasses_sticky_partitioner)},
@@ -56,13 +59,13 @@ constexpr Fix kSlowDesignFixes[] = {
     Fix{{}, raise(of::group, "config.max.poll.records", "500").only_if(when::has_cost_for_each_poll)},
 };
 
-// A smaller buffer makes send() wait, so that no batch expires in it. That only moves the wait into the application,
-// so it is tried only for failed sends.
+// A smaller buffer makes send() wait, so that no batch expires in the buffer. That only moves the wait into the
+// application, so this fix is tried only for failed sends that have one of these causes.
 constexpr Fix kSmallBuffer{{Cause::thin_link, Cause::slow_on_the_way, Cause::full_links,
                             Cause::one_round_trip_at_a_time, Cause::quota_exceeded},
                            lower(of::producer, "config.buffer.memory", "2000000")};
 
-// The usual fixes for a wait, and for sends that time out.
+// The common fixes for a wait, and for sends that time out. They are tried if the other rows do not help.
 constexpr Fix kUsualFixes[] = {
     Fix{{}, lower(of::cluster, "config.broker.session.timeout.ms", "3000").only_if(when::has_kraft_failover)}
         .with(kFastBrokerHeartbeat)
@@ -82,30 +85,30 @@ constexpr Fix kUsualFixes[] = {
 };
 
 std::vector<Fix> fixes_with_causes() {
-  std::vector<Fix> all;
+  std::vector<Fix> rows;
   for (const std::span<const Fix> section :
        {replication_fixes(), producer_fixes(), consumer_fixes(), outage_fixes(), rebalance_fixes(), throughput_fixes()})
-    all.append_range(section);
-  return all;
+    rows.append_range(section);
+  return rows;
 }
 
 }  // namespace
 }  // namespace fixes
 
 std::vector<Fix> all_fixes() {
-  std::vector<Fix> all = fixes::fixes_with_causes();
-  all.append_range(fixes::kUsualFixes);
-  all.push_back(fixes::kSmallBuffer);
-  for (const auto& [kind, fix] : fixes::kSymptomFixes) all.push_back(fix);
-  all.append_range(fixes::kSlowDesignFixes);
-  return all;
+  std::vector<Fix> rows = fixes::fixes_with_causes();
+  rows.append_range(fixes::kUsualFixes);
+  rows.push_back(fixes::kSmallBuffer);
+  for (const fixes::SymptomFix& row : fixes::kSymptomFixes) rows.push_back(row.fix);
+  rows.append_range(fixes::kSlowDesignFixes);
+  return rows;
 }
 
 std::vector<Fix> fixes_for(SymptomKind kind, Cause cause) {
   std::vector<Fix> chosen = fixes::fixes_with_causes();
   std::erase_if(chosen, [&](const Fix& fix) { return !fix.is_for(cause); });
-  for (const auto& [symptom, fix] : fixes::kSymptomFixes)
-    if (symptom == kind) chosen.push_back(fix);
+  for (const fixes::SymptomFix& row : fixes::kSymptomFixes)
+    if (row.kind == kind) chosen.push_back(row.fix);
   if (kind == SymptomKind::failed && fixes::kSmallBuffer.is_for(cause)) chosen.push_back(fixes::kSmallBuffer);
   if (severity_of(kind) == SymptomSeverity::delay || kind == SymptomKind::failed)
     chosen.append_range(fixes::kSlowDesignFixes);
@@ -114,8 +117,8 @@ std::vector<Fix> fixes_for(SymptomKind kind, Cause cause) {
 
 std::vector<Fix> usual_fixes(SymptomKind kind) {
   using enum SymptomKind;
-  constexpr SymptomKind kWaits[] = {outage, pause, lag, latency, blocked, failed, uncertain};
-  if (!std::ranges::contains(kWaits, kind)) return {};
+  constexpr SymptomKind kWaitsAndTimeouts[] = {outage, pause, lag, latency, blocked, failed, uncertain};
+  if (!std::ranges::contains(kWaitsAndTimeouts, kind)) return {};
   return {std::from_range, fixes::kUsualFixes};
 }
 

@@ -1,5 +1,6 @@
 // The changes that are tried for each cause and each kind of symptom: those that help, and those that people expect to
-// help. The folder table/ has the rows for the causes.
+// help. The folder table/ has the rows for the causes, and fix_table.cpp has the rows for the kinds of symptom.
+// Each list has the order in which its rows are tried, among rows of the same ChangePriority.
 #pragma once
 
 #include <vector>

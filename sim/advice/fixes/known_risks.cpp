@@ -1,3 +1,8 @@
+// Two tables describe changes: kWeakenedGuarantees and kRiskRows. A change is looked up in that order.
+// - A filter matches the last words of a key, where dots separate the words. The filter "session.timeout.ms" thus also
+//   matches "broker.session.timeout.ms".
+// - The first row that matches applies. A row for a longer key or for one value must come before a more general row.
+// - A row holds at most 5 filters. For more, add a second row with the same message.
 #include "sim/advice/fixes/known_risks.hpp"
 
 #include <algorithm>
@@ -15,19 +20,21 @@ namespace {
 // Selects changes by the last words of their paths, and by their direction or their value.
 struct ChangeFilter {
   std::string_view key{};
-  Direction direction = Direction::none;  // none: any
-  std::string_view value{};               // empty: any
+  Direction direction = Direction::none;  // `none` matches each direction
+  std::string_view value{};               // an empty value matches each value
 };
 
-constexpr ChangeFilter any_value(std::string_view key) { return {key}; }
-constexpr ChangeFilter made_lower(std::string_view key) { return {key, Direction::lower}; }
-constexpr ChangeFilter made_higher(std::string_view key) { return {key, Direction::higher}; }
-constexpr ChangeFilter set_to(std::string_view key, std::string_view value) { return {key, Direction::none, value}; }
+constexpr ChangeFilter any_value(std::string_view key) { return {.key = key}; }
+constexpr ChangeFilter made_lower(std::string_view key) { return {.key = key, .direction = Direction::lower}; }
+constexpr ChangeFilter made_higher(std::string_view key) { return {.key = key, .direction = Direction::higher}; }
+constexpr ChangeFilter set_to(std::string_view key, std::string_view value) { return {.key = key, .value = value}; }
+
+constexpr std::size_t kMostFiltersOfRiskRow = 5;
 
 struct RiskRow {
-  std::array<ChangeFilter, 5> changes;  // any of them
-  std::string_view message;
-  ChangePriority priority = ChangePriority::usual;
+  std::array<ChangeFilter, kMostFiltersOfRiskRow> filters;  // one must match; the unused elements have an empty key
+  std::string_view message;                                 // the id of a message in catalogue_why.cpp
+  ChangePriority priority = ChangePriority::usual;          // is used only in kRiskRows
 };
 
 // The first row that matches applies.
@@ -146,7 +153,8 @@ constexpr RiskRow kWeakenedGuarantees[] = {
     {{set_to("cleanup.policy", "delete")}, "cost.no-compaction"},
 };
 
-// Only a change from one count to another has a direction. The value -1 means that there is no limit.
+// Only a change from one whole number to another has a direction. A current value of -1 means that there is no limit,
+// so each new number is lower.
 Direction direction_of(const Change& change, const Scenario& scenario) {
   const std::string current = current_value(change.path(), scenario).value_or("");
   const std::optional<std::int64_t> value = change.count();
@@ -156,46 +164,54 @@ Direction direction_of(const Change& change, const Scenario& scenario) {
   return *value < std::stoll(current) ? Direction::lower : Direction::higher;
 }
 
-// See Proposal::growth. A limit that is removed cannot be reached later.
+// The factor by which the change raises a capacity or a timeout, rounded up. It is 0 for any other change. It is also 0
+// for a change that removes a limit with the value -1, because no longer run can reach that limit.
 std::int64_t growth_of(const Change& change, const Scenario& scenario) {
   constexpr std::string_view kLimits[] = {
       "timeout.ms",         "max.block.ms",  "max.poll.interval.ms",   "retention.ms",        "retention.bytes",
       "retention.minutes",  "expiration.ms", "lag.time.max.ms",        "compaction.lag.ms",   "lock.duration.ms",
       "propagation.max.ms", "buffer.memory", "buffering.max.messages", "buffering.max.kbytes"};
   constexpr std::int64_t kMostGrowth = 100'000;
-  constexpr std::int64_t kGrowthOfSizes = 10;  // the table of fixes gives these keys ten times their value
+  // These two values have units, so direction_of() cannot compare them. The table of fixes multiplies both by ten.
+  constexpr std::int64_t kGrowthOfValuesWithUnits = 10;
   const KeyPath& path = change.path();
-  if (path.ends_with_words("disk.capacity") || path.ends_with_words("visibility.timeout")) return kGrowthOfSizes;
+  if (path.ends_with_words("disk.capacity") || path.ends_with_words("visibility.timeout"))
+    return kGrowthOfValuesWithUnits;
+
   const auto is_limit = [&](std::string_view name) { return path.ends_with_words(name); };
   if (std::ranges::none_of(kLimits, is_limit) || direction_of(change, scenario) != Direction::higher) return 0;
-  const std::int64_t before = std::stoll(current_value(path, scenario).value()), after = change.count().value();
-  return before > 0 ? std::min(kMostGrowth, (after - 1) / before + 1) : 0;
+  const std::int64_t before = std::stoll(current_value(path, scenario).value());
+  if (before <= 0) return 0;
+  const std::int64_t after = change.count().value();
+  const std::int64_t rounded_up_ratio = (after - 1) / before + 1;
+  return std::min(kMostGrowth, rounded_up_ratio);
 }
 
-const RiskRow* risk_row(std::span<const RiskRow> rows, const Change& change, const Scenario& scenario) {
+const RiskRow* first_matching_risk_row(std::span<const RiskRow> rows, const Change& change, const Scenario& scenario) {
   const Direction direction = direction_of(change, scenario);
   const auto selects = [&](const ChangeFilter& filter) {
-    return !filter.key.empty() && change.path().ends_with_words(filter.key) &&
-           (filter.direction == Direction::none || filter.direction == direction) &&
-           (filter.value.empty() || filter.value == change.yaml());
+    const bool key_matches = !filter.key.empty() && change.path().ends_with_words(filter.key);
+    const bool direction_matches = filter.direction == Direction::none || filter.direction == direction;
+    const bool value_matches = filter.value.empty() || filter.value == change.yaml();
+    return key_matches && direction_matches && value_matches;
   };
   for (const RiskRow& row : rows)
-    if (std::ranges::any_of(row.changes, selects)) return &row;
+    if (std::ranges::any_of(row.filters, selects)) return &row;
   return nullptr;
 }
 
-// The table of fixes assumes the default, acks=all. No value of acks guarantees less than acks=0.
 bool replaces_acks_0(const Change& change, const Scenario& scenario) {
   return change.path().setting() == "acks" && current_value(change.path(), scenario) == "0";
 }
 
-// These commits take the position of the polling thread, or the offset of any worker's record. Both can be ahead of
-// records that other workers have not finished.
+// Whether the change lets a group with worker threads commit records that are not finished. The listed ways to commit
+// take the position of the polling thread, or the offset of any worker's record. Both can be ahead of records that
+// other workers still process.
 bool commits_unfinished_work(const Change& change, const Scenario& scenario) {
-  constexpr std::pair<std::string_view, std::string_view> kCommits[] = {
+  constexpr std::pair<std::string_view, std::string_view> kEarlyCommits[] = {
       {"on.revoked", "commit"}, {"commit", "auto"}, {"commit", "sync.record"}, {"config.enable.auto.commit", "true"}};
-  const std::pair<std::string_view, std::string_view> given{change.path().key(), change.yaml()};
-  if (!std::ranges::contains(kCommits, given)) return false;
+  const std::pair<std::string_view, std::string_view> key_and_value{change.path().key(), change.yaml()};
+  if (!std::ranges::contains(kEarlyCommits, key_and_value)) return false;
   for (const GroupSpec& group : scenario.consumers)
     if (change.path().owner() == KeyOwner::group(group.name))
       return std::ranges::any_of(group.members, [](const MemberSpec& member) { return member.workers.threads > 0; });
@@ -206,13 +222,15 @@ bool commits_unfinished_work(const Change& change, const Scenario& scenario) {
 void add_risk_of_change(Proposal& proposal, const Scenario& scenario) {
   const Change& change = proposal.change;
   if (proposal.weakens_guarantee() && replaces_acks_0(change, scenario)) {
-    proposal.risks.push_back(std::exchange(proposal.weakened_guarantee, {}));
+    // The table of fixes marks acks=1 as weaker than the default, acks=all. After acks=0 it is only a risk.
+    proposal.risks.push_back(proposal.weakened_guarantee);
+    proposal.weakened_guarantee = {};
   } else if (commits_unfinished_work(change, scenario)) {
     proposal.weakened_guarantee = "cost.unfinished-commit";
-  } else if (const RiskRow* weakened = risk_row(kWeakenedGuarantees, change, scenario)) {
+  } else if (const RiskRow* weakened = first_matching_risk_row(kWeakenedGuarantees, change, scenario)) {
     proposal.weakened_guarantee = weakened->message;
-  } else if (const RiskRow* row = risk_row(kRiskRows, change, scenario)) {
-    // The request that a consumer repeats is a fetch, which duplicates nothing.
+  } else if (const RiskRow* row = first_matching_risk_row(kRiskRows, change, scenario)) {
+    // A consumer with a short request timeout repeats a fetch, which duplicates no record. It gets a milder message.
     const bool is_fetch = change.path().owner().kind == KeyOwner::Kind::group && row->message == "risk.early-retry";
     proposal.risks.push_back(is_fetch ? "risk.early-refetch" : row->message);
     proposal.priority = row->priority;
@@ -220,10 +238,11 @@ void add_risk_of_change(Proposal& proposal, const Scenario& scenario) {
 }
 
 void add_risk_of_prerequisite(Proposal& proposal, const Scenario& scenario) {
-  const Change& second = *proposal.prerequisite;
-  proposal.growth = std::max(proposal.growth, growth_of(second, scenario));
-  if (second.path().ends_with_words("heartbeat.interval.ms")) return;  // it only fits the session timeout
-  const RiskRow* row = risk_row(kRiskRows, second, scenario);
+  const Change& prerequisite = *proposal.prerequisite;
+  proposal.growth = std::max(proposal.growth, growth_of(prerequisite, scenario));
+  // A heartbeat interval only accompanies a new session timeout, whose risk the proposal has already.
+  if (prerequisite.path().ends_with_words("heartbeat.interval.ms")) return;
+  const RiskRow* row = first_matching_risk_row(kRiskRows, prerequisite, scenario);
   if (row != nullptr && !std::ranges::contains(proposal.risks, row->message)) proposal.risks.push_back(row->message);
 }
 

@@ -1,4 +1,5 @@
-// What is known about a change in general, and what one run cannot show.
+// The disadvantages that a change has in general, which one run cannot show. A risk is a side effect, such as more
+// rebalances. A weakened guarantee is a promise that no longer holds, such as the order of records.
 #pragma once
 
 #include "sim/advice/fixes/proposal.hpp"
@@ -7,7 +8,8 @@
 namespace kafkasim::sim {
 
 /// Adds the risks, the weakened guarantee, the priority, the growth and the direction that belong to the proposal's
-/// keys. A risk that it has already replaces that of its first change.
+/// keys. If the proposal has a risk already, the tables are not consulted for Proposal::change, but only for the
+/// prerequisite.
 void add_known_risks(Proposal& proposal, const Scenario& scenario);
 
 }  // namespace kafkasim::sim

@@ -21,38 +21,47 @@ namespace kafkasim::sim {
 namespace {
 
 // Kafka's defaults for these settings give weaker guarantees, or lock out every client that has no ACL.
-// A reset is therefore not a useful remedy.
+// A reset is therefore not a useful fix.
 constexpr std::array<std::string_view, 4> kGuaranteeSettings = {"min.insync.replicas", "isolation.level",
                                                                 "auto.offset.reset", "allow.everyone.if.no.acl.found"};
 
 // A longer interval between two periodic checks only delays what the next check finds.
-bool only_delays_a_check(std::string_view name, const std::string& value, const std::string& reset) {
+bool only_delays_a_check(std::string_view name, const std::string& value, const std::string& default_value) {
   const bool is_periodic =
       name == "metadata.max.age.ms" || name.ends_with(".refresh.interval.ms") || name.ends_with(".check.interval.ms");
-  return is_periodic && is_count(value) && is_count(reset) && std::stoll(value) > 0 &&
-         std::stoll(reset) > std::stoll(value);
+  if (!is_periodic || !is_count(value) || !is_count(default_value)) return false;
+  const std::int64_t interval = std::stoll(value);
+  return interval > 0 && std::stoll(default_value) > interval;
 }
 
 bool share_a_topic(const std::vector<std::string>& a, const std::vector<std::string>& b) {
   return std::ranges::find_first_of(a, b) != a.end();
 }
 
-// Some defaults of librdkafka follow from the other settings. These keep their values.
-ProducerConfig defaults_for(const ProducerConfig& config) {
+// In older releases, the Java producer is not idempotent by default, and its other defaults give weaker guarantees too.
+// The result then keeps the stronger values of `config`, so that no reset is proposed for them.
+ProducerConfig java_defaults_for(const ProducerConfig& config) {
   ProducerConfig defaults = producer_defaults(config.client.kind, config.client.rules);
-  if (!config.client.is_librdkafka()) {
-    if (defaults.enable_idempotence) return defaults;
-    // The defaults of older releases give weaker guarantees.
-    defaults.enable_idempotence = config.enable_idempotence;
-    if (config.acks == Acks::all) defaults.acks = config.acks;
-    if (config.enable_idempotence) defaults.max_in_flight = config.max_in_flight;
-    defaults.retries = std::max(defaults.retries, config.retries);
-    return defaults;
-  }
-  defaults.enable_idempotence = config.enable_idempotence;  // off by default, which is a weaker guarantee
+  if (defaults.enable_idempotence) return defaults;
+  defaults.enable_idempotence = config.enable_idempotence;
+  if (config.acks == Acks::all) defaults.acks = config.acks;
+  if (config.enable_idempotence) defaults.max_in_flight = config.max_in_flight;
+  defaults.retries = std::max(defaults.retries, config.retries);
+  return defaults;
+}
+
+// librdkafka is not idempotent by default, which is a weaker guarantee. The result keeps the idempotence and the
+// transactional.id of `config`, and has the defaults that librdkafka derives from those two settings.
+ProducerConfig librdkafka_defaults_for(const ProducerConfig& config) {
+  ProducerConfig defaults = producer_defaults(config.client.kind, config.client.rules);
+  defaults.enable_idempotence = config.enable_idempotence;
   defaults.transactional_id = config.transactional_id;
   finalize_librdkafka(defaults);
   return defaults;
+}
+
+ProducerConfig defaults_for(const ProducerConfig& config) {
+  return config.client.is_librdkafka() ? librdkafka_defaults_for(config) : java_defaults_for(config);
 }
 
 ConsumerConfig defaults_for(const ConsumerConfig& config) {
@@ -61,7 +70,7 @@ ConsumerConfig defaults_for(const ConsumerConfig& config) {
   return defaults;
 }
 
-// The topics that the client writes or reads, with those for its failed records.
+// The topics that the client writes or reads, with its retry topics and its dead letter topic.
 std::vector<std::string> topics_of_client(const std::string& client, const Scenario& scenario) {
   std::set<std::string> topics;
   for (const ProducerSpec& producer : scenario.producers)
@@ -79,14 +88,18 @@ std::vector<std::string> topics_of_client(const std::string& client, const Scena
 std::vector<Change> resets_of(const KeyOwner& owner, const SettingValues& values, const SettingValues& defaults) {
   std::vector<Change> resets;
   for (const auto& [name, value] : values) {
-    const auto usual = std::ranges::find(defaults, name, &SettingValues::value_type::first);
-    if (usual == defaults.end() || usual->second == value) continue;
-    if (std::ranges::contains(kGuaranteeSettings, name) || only_delays_a_check(name, value, usual->second)) continue;
-    resets.emplace_back(path_of_setting(owner, name), usual->second);
+    const auto row = std::ranges::find(defaults, name, &SettingValues::value_type::first);
+    if (row == defaults.end()) continue;
+    const std::string& default_value = row->second;
+    if (value == default_value) continue;
+    if (std::ranges::contains(kGuaranteeSettings, name) || only_delays_a_check(name, value, default_value)) continue;
+    resets.emplace_back(path_of_setting(owner, name), default_value);
   }
   return resets;
 }
 
+// The resets for the producers of the client's topics, the client's group, those topics and the brokers, in that order.
+// The producers and groups of pipelines are left out.
 std::vector<Change> resets_around(const std::string& client, const Scenario& scenario) {
   const std::vector<std::string> topics = topics_of_client(client, scenario);
   const BrokerConfig broker = broker_defaults(scenario.rules);
@@ -113,7 +126,7 @@ std::vector<Proposal> resets_to_defaults(const Symptom& symptom, const Scenario&
   std::vector<Proposal> proposals;
   for (const Change& reset : resets_around(symptom.client, scenario)) {
     const std::optional<Change> change = for_timeline(reset, scenario);
-    // The instances of a producer have the same settings.
+    // The instances of a producer have the same settings, so the same reset can occur several times.
     if (!change || std::ranges::contains(proposals, *change, &Proposal::change)) continue;
     proposals.push_back({.change = *change, .restores_default = true});
     add_known_risks(proposals.back(), scenario);

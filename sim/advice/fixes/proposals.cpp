@@ -1,3 +1,9 @@
+// propose() turns a row of the table into a proposal in these steps:
+// 1. It finds the owner, checks the conditions and computes the value.
+// 2. It adapts the key to the client's library and to the timeline. It skips a setting that the release lacks.
+// 3. It compares the new value with the current value, and adds the prerequisite.
+// 4. It adds the risks.
+// 5. It moves the keys of a pipeline's clients to the pipeline, and lists the conflicting keys.
 #include "sim/advice/fixes/proposals.hpp"
 
 #include <algorithm>
@@ -30,22 +36,33 @@ std::optional<NumberWithUnit> number_with_unit(std::string_view value) {
   return NumberWithUnit{number, {unit, end}};
 }
 
-// Whether the change gives its key another value, and moves it in the wanted direction. Values that cannot be compared
-// count as such a move.
+// A negative current number, such as retention.ms=-1, means that there is no limit. So does the largest integer.
+bool is_lower_limit(std::int64_t proposed, std::int64_t current) {
+  const std::int64_t current_limit = current < 0 ? std::numeric_limits<std::int64_t>::max() : current;
+  return proposed < current_limit;
+}
+
+// Whether the change gives its key another value, and moves the key in the wanted direction. Two different values that
+// cannot be compared, such as "1s" and "300us", count as a move in that direction.
 bool moves_key(const Change& change, Direction wanted, const Scenario& scenario) {
   const std::string current = current_value(change.path(), scenario).value_or("");
   if (current == change.yaml()) return false;
-  const std::optional<NumberWithUnit> from = number_with_unit(current), to = number_with_unit(change.yaml());
-  if (wanted == Direction::none || !from || !to || from->unit != to->unit) return true;
-  const bool is_unlimited = from->number < 0;
-  const bool lowers = is_unlimited ? to->number < std::numeric_limits<std::int64_t>::max() : to->number < from->number;
-  return lowers == (wanted == Direction::lower);
+  if (wanted == Direction::none) return true;
+  const std::optional<NumberWithUnit> from = number_with_unit(current);
+  const std::optional<NumberWithUnit> to = number_with_unit(change.yaml());
+  const bool are_comparable = from && to && from->unit == to->unit;
+  if (!are_comparable) return true;
+  const bool lowers = is_lower_limit(to->number, from->number);
+  return wanted == Direction::lower ? lowers : !lowers;
 }
 
+// Whether the scenario's Kafka release has the setting and its new value. A key that is no Kafka setting passes.
 bool is_in_release(const Change& change, const Scenario& scenario) {
   const KeyPath& path = change.path();
-  return path.setting().empty() ||
-         missing_setting(scenario.release, section_at(path, scenario), path.setting(), change.yaml()).empty();
+  if (path.setting().empty()) return true;
+  const std::string error =
+      missing_setting(scenario.release, section_at(path, scenario), path.setting(), change.yaml());
+  return error.empty();
 }
 
 // Returns nothing if the owner is missing, a condition fails, or the client's library or release lacks the setting.
@@ -59,10 +76,12 @@ std::optional<Change> change_of_row(const FixChange& row, const FixSubject& subj
   return change && is_in_release(*change, subject.scenario) ? change : std::nullopt;
 }
 
+// Three replicas need three brokers. In a smaller cluster, that prerequisite replaces the prerequisite of the row.
 std::optional<Change> prerequisite_of(const Fix& fix, const Change& change, const FixSubject& subject) {
   constexpr int kUsualReplicas = 3;
-  if (change.path().ends_with_words("replication.factor") && change.count() == kUsualReplicas &&
-      subject.cluster().brokers < kUsualReplicas)
+  const bool sets_usual_replicas =
+      change.path().ends_with_words("replication.factor") && change.count() == kUsualReplicas;
+  if (sets_usual_replicas && subject.cluster().brokers < kUsualReplicas)
     return Change{{KeyOwner::cluster(), "brokers"}, std::to_string(kUsualReplicas)};
   if (!fix.prerequisite) return std::nullopt;
   std::optional<Change> second = change_of_row(*fix.prerequisite, subject);
@@ -71,11 +90,20 @@ std::optional<Change> prerequisite_of(const Fix& fix, const Change& change, cons
 
 // Whether an answer should say that the scenario has the value of this fix already.
 bool is_reported_as_set(const Fix& fix, const Change& change, const Scenario& scenario) {
-  const bool is_for_a_cause = fix.causes.front() != Cause::unknown;
-  // A member can also be static through its own group.instance.id, which this key does not remove.
+  if (!fix.names_a_cause() || fix.change.direction != Direction::none) return false;
+  // With `static: false`, a member can still be static through its own group.instance.id.
   const bool ends_static_membership = change.path().key() == "static" && change.yaml() == "false";
-  return is_for_a_cause && !ends_static_membership && fix.change.direction == Direction::none &&
-         current_value(change.path(), scenario) == change.yaml();
+  return !ends_static_membership && current_value(change.path(), scenario) == change.yaml();
+}
+
+// How far `other` moves the key beyond the value of `proposal`. The result is 0 if `other` changes another key, has
+// another direction or weakens another guarantee. It is negative if `other` moves the key less far.
+std::int64_t distance_beyond(const Proposal& proposal, const Proposal& other) {
+  const bool is_comparable = other.change.path() == proposal.change.path() && other.direction == proposal.direction &&
+                             other.weakened_guarantee == proposal.weakened_guarantee;
+  if (!is_comparable) return 0;
+  const std::int64_t increase = other.change.count().value() - proposal.change.count().value();
+  return proposal.direction == Direction::lower ? -increase : increase;
 }
 
 }  // namespace
@@ -99,7 +127,7 @@ std::optional<Proposal> propose(const Fix& fix, const FixSubject& subject) {
   }
   add_known_risks(proposal, scenario);
 
-  // The risks are listed for the keys of producers and groups, so this step comes after them.
+  // known_risks.cpp lists the keys of producers and groups, so the keys move to a pipeline only after that lookup.
   change = for_pipeline(*change, scenario);
   if (!change) return std::nullopt;
   proposal.change = *change;
@@ -125,17 +153,11 @@ std::vector<Proposal> proposals_for(const Scenario& scenario, const Finding& fin
 
 std::vector<Proposal> further_values(const Proposal& proposal, const FixSubject& subject) {
   if (proposal.direction == Direction::none) return {};
-  // It is positive only for a proposal that goes further.
-  const auto distance = [&](const Proposal& other) -> std::int64_t {
-    if (other.change.path() != proposal.change.path() || other.direction != proposal.direction ||
-        other.weakened_guarantee != proposal.weakened_guarantee)
-      return 0;
-    const std::int64_t step = other.change.count().value() - proposal.change.count().value();
-    return proposal.direction == Direction::lower ? -step : step;
-  };
+  const auto distance = [&](const Proposal& other) { return distance_beyond(proposal, other); };
   std::vector<Proposal> further = propose_all(all_fixes(), subject);
   std::erase_if(further, [&](const Proposal& other) { return distance(other) <= 0; });
   stable_order(further, [&](const Proposal& a, const Proposal& b) { return distance(a) < distance(b); });
+  // A further value without its own prerequisite takes the prerequisite and the risks of `proposal`.
   for (Proposal& other : further) {
     if (other.prerequisite) continue;
     other.prerequisite = proposal.prerequisite;
@@ -146,7 +168,11 @@ std::vector<Proposal> further_values(const Proposal& proposal, const FixSubject&
 
 std::vector<Finding> related_findings(const Finding& finding, const Symptom& symptom) {
   std::vector<Finding> related = symptom.waits;
-  for (const Cause cause : finding.explanation.lesser_causes) related.emplace_back(finding).explanation.cause = cause;
+  for (const Cause cause : finding.explanation.lesser_causes) {
+    Finding with_lesser_cause = finding;
+    with_lesser_cause.explanation.cause = cause;
+    related.push_back(std::move(with_lesser_cause));
+  }
   return related;
 }
 

@@ -8,6 +8,7 @@
 namespace kafkasim::sim::fixes::when {
 namespace {
 
+// An empty bootstrap list stands for all brokers.
 bool lacks_a_broker(const std::vector<int>& bootstrap, const Scenario& scenario) {
   return !bootstrap.empty() && std::ssize(bootstrap) < scenario.cluster.brokers;
 }
@@ -60,8 +61,8 @@ bool cleaner_removes_last_batch(const FixSubject& subject) {
 }
 
 bool ignores_unclean_election_setting(const FixSubject& subject) {
-  return uses_kraft(subject) && !subject.cluster().config.rules.kraft_unclean_election && has_topic(subject) &&
-         subject.topic->config.unclean_leader_election_enable;
+  const bool topic_allows_election = has_topic(subject) && subject.topic->config.unclean_leader_election_enable;
+  return topic_allows_election && uses_kraft(subject) && !subject.cluster().config.rules.kraft_unclean_election;
 }
 
 bool has_topic(const FixSubject& subject) { return subject.topic != nullptr; }
@@ -109,7 +110,8 @@ bool has_unused_topic(const FixSubject& subject) { return topic_without_producer
 
 bool can_raise_throttle(const FixSubject& subject) {
   const std::int64_t rate = lowest_throttle(subject.scenario);
-  return rate > 0 && rate <= kUnlimited / 10;
+  constexpr std::int64_t kIncrease = 10;  // the factor of to::ten_times_the_throttle
+  return rate > 0 && rate <= kUnlimited / kIncrease;
 }
 
 bool has_transaction_loop(const FixSubject& subject) {
@@ -136,17 +138,20 @@ bool has_skewed_keys(const FixSubject& subject) {
 bool has_salted_key(const FixSubject& subject) { return salted_key(*subject.producer).has_value(); }
 
 bool sticks_to_one_partition(const FixSubject& subject) {
-  return has_no_key(subject) && subject.producer->partition.kind == PartitionChoice::Kind::partitioner &&
-         has_topic(subject) && partition_count(*subject.topic) > 1;
+  const bool uses_partitioner = subject.producer->partition.kind == PartitionChoice::Kind::partitioner;
+  const bool has_several_partitions = has_topic(subject) && partition_count(*subject.topic) > 1;
+  return has_no_key(subject) && uses_partitioner && has_several_partitions;
 }
 
 bool bypasses_partitioner(const FixSubject& subject) {
   const PartitionChoice::Kind choice = subject.producer->partition.kind;
   const bool needs_offsets = std::ranges::any_of(subject.scenario.consumers, selects_records_by_offset);
-  return (choice == PartitionChoice::Kind::fixed || choice == PartitionChoice::Kind::round_robin) && !needs_offsets;
+  const bool chooses_itself = choice == PartitionChoice::Kind::fixed || choice == PartitionChoice::Kind::round_robin;
+  return chooses_itself && !needs_offsets;
 }
 
 bool bypasses_sticky_partitioner(const FixSubject& subject) {
+  // The model has no client kind for sarama. A scenario imitates sarama with `on.refused: use_retry`.
   const bool is_sarama = subject.producer->config.refusals_use_retries;
   return bypasses_partitioner(subject) && !is_sarama;
 }
@@ -201,6 +206,7 @@ bool has_workers(const FixSubject& subject) { return subject.member().workers.th
 
 bool has_no_workers(const FixSubject& subject) { return !has_workers(subject); }
 
+// In the next conditions, `first` is the first parameter of a distribution of times: its constant, mean or minimum.
 bool has_cost_for_each_poll(const FixSubject& subject) { return subject.member().process_poll.first > 0; }
 
 bool blames_usual_processing(const FixSubject& subject) {

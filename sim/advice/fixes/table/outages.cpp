@@ -6,10 +6,12 @@ namespace kafkasim::sim::fixes {
 std::span<const Fix> outage_fixes() {
   using enum Cause;
   static constexpr Fix kFixes[] = {
+      // Clients and leaders that notice a failure late
       Fix{{leader_silent_not_reset, broker_unavailable}, lower(of::group, "config.request.timeout.ms", "10000")},
       Fix{{former_leader}, lower(of::group, "config.metadata.max.age.ms", "10000")},
       Fix{{no_failover}, lower(of::cluster, "config.replica.lag.time.max.ms", "10000")},
 
+      // The sessions of brokers
       Fix{{leader_dead_until_session_ends, disk_full, isr_waits_for_the_slowest, leader_silent_not_reset,
            controller_down, last_in_sync_replica_away, min_isr_not_met, delivery_timeout_too_short, only_one_copy,
            disk_failed},
@@ -27,6 +29,8 @@ std::span<const Fix> outage_fixes() {
       Fix{{broker_session_restarted},
           lower(of::cluster, "config.broker.session.timeout.ms", "3000").only_if(when::has_kraft_failover)}
           .with(kFastBrokerHeartbeat),
+
+      // The controller quorum and ZooKeeper
       Fix{{no_controller_majority, controller_down},
           set(of::cluster, "controllers", to::next_odd_controllers).only_if(when::uses_kraft)},
       Fix{{no_controller_majority, controller_election, broker_session_restarted},
@@ -40,6 +44,8 @@ std::span<const Fix> outage_fixes() {
           "cost.one-in-sync"),
       Fix{{no_controller_majority, zookeeper_unavailable, controller_session}, set(of::producer, "config.acks", "1")}
           .weakens("cost.one-copy"),
+
+      // Clients that wait for a failed or former leader
       Fix{{leader_silent_not_reset, leader_silent, former_leader},
           lower(of::producer, "config.request.timeout.ms", "10000")},
       // A consumer gets the records sooner only if both clients leave the former leader.
@@ -49,11 +55,13 @@ std::span<const Fix> outage_fixes() {
           lower(of::reader, "config.metadata.max.age.ms", "10000")),
       Fix{{leader_dead_until_session_ends, controller_down, last_in_sync_replica_away},
           lower(of::producer, "config.request.timeout.ms", "5000")},
+
+      // Writes that wait for in-sync replicas
       Fix{{follower_paused_at_a_new_leader}, lower(of::cluster, "config.replica.fetch.backoff.ms", "100")},
       Fix{{isr_waits_for_the_slowest}, lower(of::cluster, "config.replica.lag.time.max.ms", "3000")}.after_a_fault(),
       Fix{{isr_waits_for_the_slowest}, lower(of::cluster, "config.replica.lag.time.max.ms", "10000")}.after_a_fault(),
       Fix{{isr_waits_for_the_slowest}, raise(of::producer, "config.request.timeout.ms", "30000")}
-          .with(kUsualDelivery)
+          .with(kUsualDeliveryTimeout)
           .after_a_fault(),
       Fix{{isr_waits_for_the_slowest, min_isr_not_met, leader_dead_until_session_ends, slow_disk, lossy_link,
            controller_down, leader_silent_not_reset, last_in_sync_replica_away, delivery_timeout_too_short,
@@ -70,6 +78,7 @@ std::span<const Fix> outage_fixes() {
           set(of::scenario, "kafka", "3.9").only_if(when::ignores_unclean_election_setting)}
           .weakens("cost.may-lose"),
 
+      // Transactions
       Fix{{open_transaction, pending_offsets},
           set(of::successor, "config.transactional.id", to::transactional_id_of_producer)}
           .with(set(of::pipeline_of_successor, "delivery", "transactional")),

@@ -24,6 +24,7 @@ std::optional<KeyOwner> pipeline_of(const ProducerSpec* spec) {
   return KeyOwner::pipeline(spec->pipeline);
 }
 
+// `records` is 0 if transactions end after a time, and not after a number of records.
 bool is_tiny_transaction(std::int64_t records) {
   constexpr std::int64_t kFewRecords = 10;
   return records > 0 && records <= kFewRecords;
@@ -35,7 +36,8 @@ std::optional<KeyOwner> owner_of_entry(const FixSubject& subject, const Entry* e
   if (!entry->id.empty()) return KeyOwner::entry(entry->id);
   const int line = entry->place.line;
   const auto is_in_line = [&](const Entry& other) { return other.place.line == line; };
-  if (line <= 0 || std::ranges::count_if(subject.scenario.timeline, is_in_line) > 1) return std::nullopt;
+  const bool has_own_line = line > 0 && std::ranges::count_if(subject.scenario.timeline, is_in_line) <= 1;
+  if (!has_own_line) return std::nullopt;
   return KeyOwner::entry("line-" + std::to_string(line));
 }
 
@@ -50,15 +52,16 @@ bool restarts_brokers_one_by_one(const Entry& entry) {
   return verbs::is_rolling_restart(entry) && !entry.targets.empty() && entry.targets.front().text.contains("broker");
 }
 
-std::optional<KeyOwner> lowest_quota(const FixSubject& subject, std::string_view name) {
-  const auto type = static_cast<std::size_t>(std::ranges::find(kQuotaNames, name) - std::ranges::begin(kQuotaNames));
+std::optional<KeyOwner> lowest_quota(const FixSubject& subject, QuotaType type) {
   const Entry* lowest = nullptr;
-  std::int64_t limit = kUnlimited;
+  std::int64_t lowest_limit = kUnlimited;
   for (const Entry& entry : subject.scenario.timeline) {
     const auto* quota = entry.get_if<verbs::Quota>();
-    if (quota == nullptr || quota->limits[type].value_or(kUnlimited) >= limit) continue;
+    if (quota == nullptr) continue;
+    const std::int64_t limit = quota->limits[static_cast<std::size_t>(type)].value_or(kUnlimited);
+    if (limit >= lowest_limit) continue;
     lowest = &entry;
-    limit = *quota->limits[type];
+    lowest_limit = limit;
   }
   return owner_of_entry(subject, lowest);
 }
@@ -153,7 +156,7 @@ std::optional<KeyOwner> unclean_election(const FixSubject& subject) {
 }
 
 std::optional<KeyOwner> rollback(const FixSubject& subject) {
-  const Release newest = series_of(subject.scenario.release);
+  const Release newest = series_of(subject.scenario.release);  // without the patch number
   return last_entry(subject, [&](const Entry& entry) {
     const auto* start = entry.get_if<verbs::ProcessStart>();
     return start != nullptr && start->version.value_or(newest) < newest;
@@ -162,18 +165,14 @@ std::optional<KeyOwner> rollback(const FixSubject& subject) {
 
 std::optional<KeyOwner> new_throttle_entry(const FixSubject& /*subject*/) { return KeyOwner::entry("throttle"); }
 
-std::optional<KeyOwner> throttled_move(const FixSubject& subject) {
-  return owner_of_entry(subject, move_with_lowest_throttle(subject.scenario));
+std::optional<KeyOwner> throttled_reassignment(const FixSubject& subject) {
+  return owner_of_entry(subject, reassignment_with_lowest_throttle(subject.scenario));
 }
 
-std::optional<KeyOwner> producer_quota(const FixSubject& subject) {
-  return lowest_quota(subject, "producer_byte_rate");
-}
+std::optional<KeyOwner> producer_quota(const FixSubject& subject) { return lowest_quota(subject, QuotaType::produce); }
 
-std::optional<KeyOwner> consumer_quota(const FixSubject& subject) {
-  return lowest_quota(subject, "consumer_byte_rate");
-}
+std::optional<KeyOwner> consumer_quota(const FixSubject& subject) { return lowest_quota(subject, QuotaType::fetch); }
 
-std::optional<KeyOwner> request_quota(const FixSubject& subject) { return lowest_quota(subject, "request_percentage"); }
+std::optional<KeyOwner> request_quota(const FixSubject& subject) { return lowest_quota(subject, QuotaType::request); }
 
 }  // namespace kafkasim::sim::fixes::of

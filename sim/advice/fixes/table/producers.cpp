@@ -6,6 +6,7 @@ namespace kafkasim::sim::fixes {
 std::span<const Fix> producer_fixes() {
   using enum Cause;
   static constexpr Fix kFixes[] = {
+      // Requests that the broker rejects
       Fix{{retry_backoff}, lower(of::producer, "config.retry.backoff.ms", "100")},
       Fix{{repeated_rejections}, set(of::producer, "config.max.in.flight.requests.per.connection", "1")},
       Fix{{repeated_rejections}, set(of::topic, "config.unclean.leader.election.enable", "false")},
@@ -14,6 +15,7 @@ std::span<const Fix> producer_fixes() {
       Fix{{transactional_id_expired}, raise(of::cluster, "config.transactional.id.expiration.ms", "604800000")},
       Fix{{acl_denied_without_response}, set(of::producer, "config.acks", "all")}.weakens("cost.acl-reported"),
 
+      // Timeouts, retries, full buffers and large records
       Fix{{delivery_timeout_too_short, given_up_and_sent_again, reported_failed_yet_stored},
           raise(of::producer, "config.delivery.timeout.ms", "120000")},
       Fix{{min_isr_not_met, delivery_timeout_too_short}, raise(of::producer, "config.delivery.timeout.ms", "300000")},
@@ -42,6 +44,7 @@ std::span<const Fix> producer_fixes() {
       Fix{{record_too_large}, raise(of::producer, "config.max.request.size", "10485760")}.with(
           raise(of::topic, "config.max.message.bytes", "10485760")),
 
+      // The queue and the batches of librdkafka, and retries that reorder or duplicate records
       Fix{{queue_full}, raise(of::producer, "config.queue.buffering.max.messages", "10000000")}.with(
           raise(of::producer, "config.delivery.timeout.ms", "120000")),
       Fix{{queue_full}, raise(of::producer, "config.queue.buffering.max.kbytes", "1048576")},
@@ -62,10 +65,12 @@ std::span<const Fix> producer_fixes() {
       Fix{{fatal_producer_error}, set(of::topic, "config.unclean.leader.election.enable", "false")},
       Fix{{partitioners_differ}, set(of::producer, "config.partitioner", "murmur2_random")},
 
+      // Unavailable clients, and records without the key that compaction needs
       Fix{{client_not_running, client_cut_off}, raise(of::producer, "config.delivery.timeout.ms", "120000")},
       Fix{{key_missing}, set(of::producer, "key", "sequence(1000)")},
       Fix{{key_missing}, set(of::topic, "config.cleanup.policy", "delete")},
 
+      // Duplicates from the application or from retries, and the order across partitions
       Fix{{sent_again_while_pending}, set(of::producer, "resend.after", "null")},
       Fix{{sent_again_while_pending}, set(of::producer, "config.enable.idempotence", "true")},
       Fix{{sent_again_by_the_application, given_up_and_sent_again}, set(of::producer, "on.failure", "ignore")},
@@ -75,7 +80,7 @@ std::span<const Fix> producer_fixes() {
           set(of::producer, "config.enable.idempotence", "true")},
       Fix{{retry_after_lost_answer, reported_failed_yet_stored},
           raise(of::producer, "config.request.timeout.ms", "30000")}
-          .with(kUsualDelivery),
+          .with(kUsualDeliveryTimeout),
       Fix{{retry_after_lost_answer, several_in_flight_without_idempotence},
           set(of::producer, "config.max.in.flight.requests.per.connection", "1")},
       Fix{{retry_after_lost_answer, several_in_flight_without_idempotence, reported_failed_yet_stored},
@@ -88,12 +93,14 @@ std::span<const Fix> producer_fixes() {
       Fix{{order_only_within_a_partition, key_moved_by_new_partitions},
           lower(of::group, "config.max.poll.records", "1")},
 
+      // One key in several partitions. The first row uses lower(), which does not report a value as already set.
       Fix{{order_only_within_a_partition, key_salted}, lower(of::producer, "config.partitioner.ignore.keys", "false")},
       Fix{{order_only_within_a_partition, key_salted},
           set(of::producer, "partition", "{ others: hash }").only_if(when::bypasses_partitioner)},
       Fix{{key_moved_by_new_partitions},
           set(of::topic, "partitions", to::final_partitions).only_if(when::gets_more_partitions)},
 
+      // Consumers that reorder records, or that fail to process them
       Fix{{threads_without_order}, set(of::group, "workers.order", "key")},
       Fix{{tried_again_later}, set(of::group, "on.failure.then", "retry")},
       Fix{{given_up_by_the_application, ended_by_a_record},

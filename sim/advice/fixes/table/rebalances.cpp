@@ -6,6 +6,7 @@ namespace kafkasim::sim::fixes {
 std::span<const Fix> rebalance_fixes() {
   using enum Cause;
   static constexpr Fix kFixes[] = {
+      // A member joins while another member stalls
       Fix{{join_during_stall},
           set(of::group, "config.partition.assignment.strategy", "cooperative-sticky")
               .only_if(when::uses_classic_protocol)},
@@ -13,6 +14,7 @@ std::span<const Fix> rebalance_fixes() {
           lower(of::group, "config.session.timeout.ms", "10000").only_if(when::uses_classic_protocol)}
           .with(kUsualHeartbeat),
 
+      // The assignor, heartbeats and session timeouts
       Fix{{heard_with_the_next_heartbeat, busy_member_holds_the_rebalance, rebalance_before_the_next_commit},
           set(of::group, "config.partition.assignment.strategy", "cooperative-sticky")
               .only_if(when::uses_classic_protocol)},
@@ -36,6 +38,8 @@ std::span<const Fix> rebalance_fixes() {
       Fix{{assigned_with_the_next_heartbeat, dead_member_until_session_ends},
           lower(of::group, "config.consumer.heartbeat.interval.ms", "1000").only_if(when::uses_consumer_protocol)}
           .with(lower(of::cluster, "config.group.consumer.min.heartbeat.interval.ms", "1000")),
+
+      // Members that revoke or receive their partitions late
       Fix{{busy_member_delays_reconciliation, revocation_timed_out}, lower(of::group, "config.max.poll.records", "20")},
       Fix{{busy_member_delays_reconciliation}, set(of::group, "poll.every", "0ms")},
       Fix{{revocation_timed_out}, raise(of::group, "config.max.poll.interval.ms", "1800000")},
@@ -54,6 +58,8 @@ std::span<const Fix> rebalance_fixes() {
       Fix{{listener_takes_long},
           set(of::group, "config.partition.assignment.strategy", "cooperative-sticky")
               .only_if(when::uses_classic_protocol)},
+
+      // Static members, and commits during a rebalance
       Fix{{static_member_away},
           lower(of::group, "config.session.timeout.ms", "10000").only_if(when::uses_classic_protocol)}
           .with(kUsualHeartbeat),
@@ -63,6 +69,8 @@ std::span<const Fix> rebalance_fixes() {
           set(of::group, "members.2.config.group.instance.id", to::second_instance_id)},
       Fix{{two_members_with_one_instance_id}, set(of::group, "static", "true").only_if(when::has_several_members)}.with(
           set(of::group, "config.group.instance.id", "null")),
+
+      // Errors and records that end or block a consumer
       Fix{{reader_ended}, set(of::group, "on.commit.error", "continue").only_if(when::ends_at_failed_commit)},
       Fix{{reader_ended, fatal_client_error}, set(of::group, "on.error", "retry")},
       Fix{{failing_record, ended_by_a_record, given_up_by_the_application},

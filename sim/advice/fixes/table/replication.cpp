@@ -7,6 +7,7 @@ namespace kafkasim::sim::fixes {
 std::span<const Fix> replication_fixes() {
   using enum Cause;
   static constexpr Fix kFixes[] = {
+      // Too few available replicas or clients
       Fix{{all_replicas_away, min_isr_not_met, last_in_sync_replica_away, disk_failed},
           set(of::topic, "replication.factor", "3")},
       Fix{{all_replicas_away, min_isr_not_met},
@@ -30,6 +31,8 @@ std::span<const Fix> replication_fixes() {
           set(of::rolling_restart, "next.when", "under_replicated() == 0")}
           .with(lower(of::topic, "config.min.insync.replicas", "2")),
       Fix{{client_not_running, initial_rebalance_delay}, set(of::simultaneous_restart, "one_by_one", "true")},
+
+      // Compaction, and clients that are slow or do not poll
       Fix{{compacted}, raise(of::topic, "config.min.compaction.lag.ms", "3600000")},
       Fix{{compacted}, set(of::topic, "config.cleanup.policy", "delete")},
       Fix{{one_round_trip_at_a_time},
@@ -40,6 +43,8 @@ std::span<const Fix> replication_fixes() {
       Fix{{not_polling, poll_interval_exceeded},
           lower(of::group, "config.max.poll.interval.ms", "5000").only_if(when::has_several_members)}
           .after_a_fault(),
+
+      // Acknowledged records that are lost, and internal topics with too few replicas
       Fix{{acked_by_leader_alone, acked_by_the_socket, zombie_leader, isr_shrunk_to_one},
           set(of::producer, "config.acks", "all")},
       Fix{{acked_by_leader_alone, acked_by_the_socket, zombie_leader}, set(of::producer, "config.acks", "all")}.with(
@@ -73,6 +78,7 @@ std::span<const Fix> replication_fixes() {
       Fix{{no_offsets_topic}, set(of::cluster, "config.offsets.topic.replication.factor", "1")},
       Fix{{no_transactions_topic}, set(of::cluster, "config.transaction.state.log.replication.factor", "1")},
 
+      // Mirroring to a second cluster
       Fix{{mirror_is_asynchronous}, set(of::mirror, "config.max.partition.fetch.bytes", "52428800")},
       Fix{{mirror_resumed_from_saved_position}, set(of::mirror, "config.exactly.once.source.support", "enabled")},
       Fix{{mirror_resumed_from_saved_position}, set(of::mirror, "config.offset.flush.interval.ms", "1000")},
@@ -84,6 +90,7 @@ std::span<const Fix> replication_fixes() {
       Fix{{failover_without_offsets}, set(of::group, "config.auto.offset.reset", "earliest")},
       Fix{{failover_before_the_next_commit}, lower(of::group, "config.auto.commit.interval.ms", "1000")},
 
+      // Damaged logs, and defects of older releases. The key `kafka` selects a release without the defect.
       Fix{{log_damaged}, set(of::topic, "replication.factor", "3")},
       Fix{{log_damaged}, set(of::topic, "assignment", to::three_replicas).only_if(when::has_explicit_assignment)},
       Fix{{many_logs_to_load}, set(of::cluster, "config.num.recovery.threads.per.data.dir", "8")},
@@ -103,17 +110,19 @@ std::span<const Fix> replication_fixes() {
       Fix{{isr_shrunk_to_one, last_replica_standing, never_flushed_anywhere, data_deleted},
           set(of::scenario, "kafka", "4.1").only_if(when::lacks_eligible_leader_replicas)},
 
+      // Brokers that have lost their data
       Fix{{data_deleted}, set(of::topic, "replication.factor", "3")},
       Fix{{data_deleted}, set(of::topic, "assignment", to::three_replicas).only_if(when::has_explicit_assignment)},
       Fix{{data_deleted}, set(of::topic, "config.min.insync.replicas", "2")},
       Fix{{data_deleted}, set(of::cluster, "features.eligible.leader.replicas.version", "1")},
 
+      // Retention, timestamps and full disks
       Fix{{wrong_clock, retention_by_size_or_age, retention_faster_than_reader, retention_before_the_reader},
           set(of::topic, "config.retention.ms", "-1")},
       Fix{{wrong_clock, retention_by_size_or_age}, set(of::topic, "config.message.timestamp.type", "LogAppendTime")},
       Fix{{time_refused}, set(of::topic, "config.message.timestamp.type", "LogAppendTime")},
       Fix{{time_refused}, set(of::topic, "config.message.timestamp.after.max.ms", "9223372036854775807")},
-      Fix{{disk_full}, set(of::cluster, "disk.capacity", to::ten_times_the_capacity).only_if(when::has_disk_capacity)},
+      Fix{{disk_full}, set(of::cluster, "disk.capacity", to::ten_times_the_disk).only_if(when::has_disk_capacity)},
       Fix{{disk_full}, set(of::largest_topic, "config", to::quarter_of_the_disk).only_if(when::has_disk_capacity)}
           .with(lower(of::cluster, "config.log.retention.check.interval.ms", "10000"))
           .risks("risk.retention"),
@@ -121,6 +130,7 @@ std::span<const Fix> replication_fixes() {
           set(of::topic, "config.retention.ms", to::ten_times_the_retention)},
       Fix{{retention_by_size_or_age, retention_faster_than_reader}, set(of::topic, "config.retention.bytes", "-1")},
 
+      // Quotas, and rollbacks to an older version
       Fix{{quota_exceeded, reported_failed_yet_stored, retry_after_lost_answer},
           set(of::producer_quota, "producer_byte_rate", "none")}
           .weakens("cost.no-quota"),
@@ -128,11 +138,12 @@ std::span<const Fix> replication_fixes() {
       Fix{{quota_exceeded}, set(of::request_quota, "request_percentage", "none")}.weakens("cost.no-quota"),
       Fix{{version_too_old}, set(of::rollback, "version", to::newest_version)},
 
+      // Reassignments and deleted topics
       Fix{{reassignment_throttled, throttle_below_traffic},
-          set(of::throttled_move, "throttle", to::ten_times_the_throttle).only_if(when::can_raise_throttle)}
+          set(of::throttled_reassignment, "throttle", to::ten_times_the_throttle).only_if(when::can_raise_throttle)}
           .weakens("cost.faster-copy"),
-      Fix{{reassignment_throttled, throttle_below_traffic}, set(of::throttled_move, "throttle", "none")}.weakens(
-          "cost.faster-copy"),
+      Fix{{reassignment_throttled, throttle_below_traffic}, set(of::throttled_reassignment, "throttle", "none")}
+          .weakens("cost.faster-copy"),
       Fix{{reassignment_throttled, throttle_below_traffic, reassignment_copies_the_log},
           raise(of::cluster, "config.num.replica.fetchers", "4")},
       Fix{{reassignment_copies_the_log}, raise(of::cluster, "config.replica.fetch.max.bytes", "10485760")},

@@ -1,4 +1,5 @@
-// The sections of the table of fixes, and the changes that several rows share.
+// The sections of the table of fixes that have the rows for causes, and the changes that several rows share. fix.hpp
+// explains the form of a row. fix_table.cpp has further rows, which are chosen by the kind of symptom.
 #pragma once
 
 #include <span>
@@ -10,7 +11,7 @@
 
 namespace kafkasim::sim::fixes {
 
-// The fixes for one cause are tried in the order of these sections, and of the rows in each.
+// The fixes for one cause are tried by their priority, then in the order of these sections and of the rows in each.
 std::span<const Fix> replication_fixes();
 std::span<const Fix> producer_fixes();
 std::span<const Fix> consumer_fixes();
@@ -25,10 +26,14 @@ inline constexpr FixChange kShortHeartbeat =
     lower(of::group, "config.heartbeat.interval.ms", "2000").only_if(when::uses_classic_protocol);
 inline constexpr FixChange kFastBrokerHeartbeat = lower(of::cluster, "config.broker.heartbeat.interval.ms", "500");
 
-inline constexpr FixChange kUsualDelivery = raise(of::producer, "config.delivery.timeout.ms", "120000");
+// A longer request timeout needs a delivery timeout that is at least as long.
+inline constexpr FixChange kUsualDeliveryTimeout = raise(of::producer, "config.delivery.timeout.ms", "120000");
+
 inline constexpr FixChange kCompression =
     set(of::producer, "config.compression.type", "zstd").only_if(when::is_uncompressed);
 
+// One more replica, for a topic without and with an explicit assignment. If each broker has a replica already, the new
+// replica needs one more broker.
 inline constexpr FixChange kOneMoreReplica = set(of::topic, "replication.factor", to::one_more_replica)
                                                  .only_if(when::can_add_one_replica, when::has_no_explicit_assignment);
 inline constexpr FixChange kOneMoreAssignedReplica =
@@ -37,11 +42,13 @@ inline constexpr FixChange kOneMoreAssignedReplica =
 inline constexpr FixChange kOneMoreBroker = set(of::cluster, "brokers", to::one_more_broker)
                                                 .only_if(when::can_add_one_replica, when::has_replica_on_each_broker);
 
+// A replication throttle needs a new timeline entry that sets the rate, and the list of throttled replicas.
 inline constexpr FixChange kThrottle =
     set(of::new_throttle_entry, "", to::follower_throttle).only_if(when::has_traffic_to_throttle);
 inline constexpr FixChange kThrottledReplicas =
     set(of::topic, "config.follower.replication.throttled.replicas", "\"*\"");
 
+// A value of `on.failure`. The scenario needs the topics `retries` and `dlt` for it.
 inline constexpr const char* kWithRetryTopic =
     "{ then: retry_topics, retry_topics: [{ topic: retries, delay: 5s }], dead_letter: dlt }";
 

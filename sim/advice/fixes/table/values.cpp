@@ -12,18 +12,29 @@
 namespace kafkasim::sim::fixes::to {
 namespace {
 
-std::string next_odd(int count) { return std::to_string(count + 1 + count % 2); }
+// A quorum tolerates one more failure at each odd size: 3 and 4 both give 5.
+std::string next_odd(int count) { return std::to_string(count % 2 == 0 ? count + 1 : count + 2); }
 
 std::string rack_list(std::set<std::string> racks) {
-  racks.erase("");
+  racks.erase("");  // an empty name is no rack
   return "[" + joined(racks, ", ") + "]";
 }
 
-// In the largest unit that gives a whole number.
+// A quarter of the time, in the largest unit that gives a whole number: 2 s gives "500ms".
 std::string quarter_of(Duration time) {
   const std::int64_t micros = std::max<std::int64_t>(1, time / 4 / 1us);
   if (micros % 1'000'000 == 0) return std::to_string(micros / 1'000'000) + "s";
   return micros % 1000 == 0 ? std::to_string(micros / 1000) + "ms" : std::to_string(micros) + "us";
+}
+
+// The YAML keys of a group that reads `topics` with the library, the members and the processing time of `group`.
+std::string keys_of_copied_group(const GroupSpec& group, const std::vector<std::string>& topics) {
+  std::string keys = "topics: [" + joined(topics, ", ") + "]";
+  if (group.prototype.config.client.is_librdkafka()) keys += ", client: librdkafka";
+  if (group.members.size() > 1) keys += ", members: " + std::to_string(group.members.size());
+  const std::int64_t micros = Duration{group.prototype.process.first} / 1us;
+  keys += micros % 1000 == 0 ? fmt::format(", process: {}ms", micros / 1000) : fmt::format(", process: {}us", micros);
+  return keys;
 }
 
 }  // namespace
@@ -42,7 +53,7 @@ std::string three_racks(const FixSubject& subject) {
 
 std::string all_racks(const FixSubject& subject) { return rack_list(racks_of(subject.cluster())); }
 
-std::string ten_times_the_capacity(const FixSubject& subject) {
+std::string ten_times_the_disk(const FixSubject& subject) {
   return std::to_string(*subject.cluster().disk.capacity_bytes * 10) + "B";
 }
 
@@ -67,13 +78,15 @@ std::string one_more_replica(const FixSubject& subject) { return std::to_string(
 std::string one_more_assigned_replica(const FixSubject& subject) {
   const ClusterSpec& cluster = subject.cluster();
   const int replicas = replica_count(*subject.topic) + 1;
-  const int last_broker = cluster.last_broker() + (replicas > cluster.brokers ? 1 : 0);
+  const bool needs_new_broker = replicas > cluster.brokers;
+  const int last_broker = needs_new_broker ? cluster.last_broker() + 1 : cluster.last_broker();
   return assignment_text(filled_assignment(*subject.topic, replicas, cluster.first_broker, last_broker));
 }
 
 std::string follower_throttle(const FixSubject& subject) {
-  constexpr std::int64_t kStep = 100'000;
-  const std::int64_t rate = bytes_for_each_broker(*subject.topic, subject.scenario) * 3 / 2 / kStep * kStep;
+  constexpr std::int64_t kRateStep = 100'000;  // the rate is rounded down to a multiple of 100 KB/s
+  const std::int64_t exact_rate = bytes_for_each_broker(*subject.topic, subject.scenario) * 3 / 2;
+  const std::int64_t rate = exact_rate / kRateStep * kRateStep;
   return fmt::format("{{ at: 0s, alter_config: all brokers, set: {{ follower.replication.throttled.rate: {} }} }}",
                      rate);
 }
@@ -107,15 +120,19 @@ std::string ten_times_the_retention(const FixSubject& subject) {
 }
 
 std::string quarter_of_the_disk(const FixSubject& subject) {
-  constexpr std::int64_t kSmallestSegment = 1 << 20;
+  constexpr std::int64_t kSmallestSegment = 1 << 20;  // 1 MiB
+  constexpr std::int64_t kSegmentsPerPartition = 4;
   const TopicSpec& topic = *topic_with_most_bytes(subject);
-  const std::int64_t limit = *subject.cluster().disk.capacity_bytes / 4 / std::max(1, partition_count(topic));
-  const std::int64_t segment = std::min(topic.config.segment_bytes, std::max(kSmallestSegment, limit / 4));
-  return fmt::format("{{ retention.bytes: {}, segment.bytes: {} }}", limit, segment);
+  const std::int64_t topic_bytes = *subject.cluster().disk.capacity_bytes / 4;
+  const std::int64_t retention_bytes = topic_bytes / std::max(1, partition_count(topic));
+  const std::int64_t wanted_segment_bytes = std::max(kSmallestSegment, retention_bytes / kSegmentsPerPartition);
+  const std::int64_t segment_bytes = std::min(topic.config.segment_bytes, wanted_segment_bytes);
+  return fmt::format("{{ retention.bytes: {}, segment.bytes: {} }}", retention_bytes, segment_bytes);
 }
 
 std::string last_schema(const FixSubject& subject) {
-  return std::to_string(subject.scenario.registry.topics.at(subject.topic_name).size() + 1);
+  const std::size_t schema_changes = subject.scenario.registry.topics.at(subject.topic_name).size();
+  return std::to_string(schema_changes + 1);  // the first change leads to version 2
 }
 
 std::string transactional_id_of_producer(const FixSubject& subject) { return subject.producer->transactional_id; }
@@ -129,8 +146,8 @@ std::string ten_times_the_awaited_sends(const FixSubject& subject) {
 }
 
 std::string one_partition_for_salted_key(const FixSubject& subject) {
-  const auto [key, partition] = *salted_key(*subject.producer);
-  return fmt::format(R"({{ "{}": {} }})", key, partition);
+  const SaltedKey salted = *salted_key(*subject.producer);
+  return fmt::format(R"({{ "{}": {} }})", salted.key, salted.first_partition);
 }
 
 std::string twice_the_members(const FixSubject& subject) { return std::to_string(2 * subject.group->members.size()); }
@@ -148,17 +165,20 @@ std::string second_instance_id(const FixSubject& subject) { return subject.group
 std::string records_of_half_the_interval(const FixSubject& subject) {
   const MemberSpec& member = subject.group->members.front();
   const ConsumerConfig& config = member.config;
-  // Such a consumer can count two polls against one max.poll.interval.ms.
+  // With the consumer protocol, some Java releases restart the poll timer only at every second poll(). Two polls count
+  // against one max.poll.interval.ms, so each may take only a quarter of the interval.
   const bool counts_two_polls = config.group_protocol == GroupProtocol::consumer && !config.client.is_librdkafka() &&
                                 config.client.rules.poll_may_skip_notification;
-  const std::int64_t time = config.max_poll_interval.count() / (counts_two_polls ? 4 : 2);
-  return std::to_string(std::max<std::int64_t>(1, time / member.process.first));
+  const Duration time_of_poll = config.max_poll_interval / (counts_two_polls ? 4 : 2);
+  const Duration time_of_record{member.process.first};
+  return std::to_string(std::max<std::int64_t>(1, time_of_poll / time_of_record));
 }
 
 std::string twice_the_busy_time(const FixSubject& subject) {
   const Duration busy =
       std::max(longest_busy_time(*subject.group, subject.scenario), subject.member().config.session_timeout);
-  return std::to_string(busy / 1s * 2000);
+  const std::int64_t whole_seconds = busy / 1s;
+  return std::to_string(2 * whole_seconds * 1000);
 }
 
 std::string quarter_of_processing(const FixSubject& subject) {
@@ -171,8 +191,9 @@ std::string quarter_of_slow_processing(const FixSubject& subject) {
 
 std::string backoff_that_outlasts_failures(const FixSubject& subject) {
   const FailureSpec& failure = subject.member().failure;
-  const Duration failing = failure.records.during->high - failure.records.during->low;
-  return std::to_string(failing / failure.retries / 1s + 1) + "s";
+  const Duration failure_period = failure.records.during->high - failure.records.during->low;
+  const Duration period_per_retry = failure_period / failure.retries;
+  return std::to_string(period_per_retry / 1s + 1) + "s";  // the next higher whole second
 }
 
 std::string dead_letters_in_unused_topic(const FixSubject& subject) {
@@ -193,12 +214,9 @@ std::string own_group_for_busy_topics(const FixSubject& subject) {
   const std::string quiet = *quiet_topic(subject);
   std::vector<std::string> busy = group.topics;
   std::erase(busy, quiet);
-  std::string keys = "topics: [" + joined(busy, ", ") + "]";
-  if (group.prototype.config.client.is_librdkafka()) keys += ", client: librdkafka";
-  if (group.members.size() > 1) keys += ", members: " + std::to_string(group.members.size());
-  const std::int64_t micros = Duration{group.prototype.process.first} / 1us;
-  keys += micros % 1000 == 0 ? fmt::format(", process: {}ms", micros / 1000) : fmt::format(", process: {}us", micros);
-  return fmt::format("{{ {0}: {{ topics: [{1}] }}, {0}-busy: {{ {2} }} }}", group.name, quiet, keys);
+  // For example: { billing: { topics: [refunds] }, billing-busy: { topics: [orders], process: 2ms } }
+  return fmt::format("{{ {0}: {{ topics: [{1}] }}, {0}-busy: {{ {2} }} }}", group.name, quiet,
+                     keys_of_copied_group(group, busy));
 }
 
 std::string ten_times_the_visibility(const FixSubject& subject) {
