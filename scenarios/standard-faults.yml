@@ -1,23 +1,35 @@
 # The standard faults of `kafkasim review`, in the order of its table. The build includes this file in the program.
+# The faults with `double: true` stand last, because the review inserts its row `burst` before the first of them.
 #
 #   label, section, short   The texts of the row. The picture shows the last two.
 #   meets      What has a record when the fault begins: a partition's `leader`, a leader in a `rack`, a `member` or a
 #              `producer`. For the last two, the timeline is repeated for each group, or for each producer.
-#   after      That moment comes this long after the begin instead.
+#   after      The target has its record this long after the begin, and not at the begin.
 #   backlog    The groups that write to a topic are paused shortly before the begin, and until this long after it. They
 #              then have records to write, even if the fault blocks their input.
-#   each_step  The crash is also tried at each step of the member's work, as in `explore`.
-#   needs      The conditions under which the fault applies.
-#   double     The row has two faults, so only its harm to records is judged.
+#   each_step  If it is `true`, the crash is also tried at each step of the member's work, as in `explore`.
+#   needs      A list of the conditions under which the fault applies:
+#                brokers    The cluster has two or more brokers.
+#                quorum     The cluster has two or more controllers, or ZooKeeper.
+#                racks      The brokers have racks.
+#                replicas   The partition has two or more replicas (with `meets: leader` or `rack`).
+#                process    The member has a processing time, or else its group is not tested (with `meets: member`).
+#                acks       The producer's `acks` is not 0 (with `meets: producer`).
+#                rate       The producer has a fixed rate (with `meets: producer`).
+#   double     If it is `true`, the row has two faults, so only its harm to records is judged.
 #   timeline   Entries of the scenario language. `at` counts from the begin of the fault.
 #
-# `review` replaces these words, with other values in each run:
+# `review` replaces these words, with other values in each run. A word has a value only with the given `meets`.
 #
-#   $leader, $followers               The leader and the followers of a partition with records
-#   $zone                             The brokers, members and controllers of one rack
-#   $group, $member                   A group or a pipeline, and one of its members
-#   $slow_process, $stalled_process   Ten times that member's mean processing time; twice that time, but at least 1 s
-#   $producer, $double_rate           A producer, and twice its rate
+#   Word               meets          Value
+#   $leader            leader, rack   The leader of a partition with records
+#   $followers         leader, rack   The followers of that partition; use it with `needs: [replicas]`
+#   $zone              rack           The brokers, members and controllers of one rack
+#   $group, $member    member         A group or a pipeline, and one of its members
+#   $slow_process      member         Ten times that member's mean processing time
+#   $stalled_process   member         Twice that member's mean processing time, but at least 1 s
+#   $producer          producer       A producer
+#   $double_rate       producer       Twice that producer's rate; use it with `needs: [rate]`
 broker-crash:
   label: A broker crashes for 30 s
   section: Broker

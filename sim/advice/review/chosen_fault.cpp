@@ -17,13 +17,14 @@ std::optional<std::size_t> fault_index(const Design& design, const std::string& 
   return static_cast<std::size_t>(fault - design.faults.begin());
 }
 
-// All designs get the same seed, so each one runs the most seeds that any has.
+// The chosen seed applies to all designs, so each design runs as many seeds as the design with the most.
 SeedRange seeds_of_all_designs(const Review& review) {
   std::uint64_t last = 1;
   for (const DesignReview& reviewed : review.designs) last = std::max(last, reviewed.design.seeds);
   return {1, last};
 }
 
+// Whether the plan of the fault depends on the results of runs with that fault, in any design.
 bool any_needs_trials(const Review& review, const std::string& name) {
   return std::ranges::any_of(review.designs, [&](const DesignReview& reviewed) {
     const std::optional<std::size_t> fault = fault_index(reviewed.design, name);
@@ -31,6 +32,7 @@ bool any_needs_trials(const Review& review, const std::string& name) {
   });
 }
 
+// The seed of the row's worst run in all designs. It is 1 if the row has no run.
 std::uint64_t worst_seed(const Review& review, const std::string& name) {
   const ReviewedRun* worst = nullptr;
   for (const DesignReview& reviewed : review.designs) {
@@ -41,18 +43,24 @@ std::uint64_t worst_seed(const Review& review, const std::string& name) {
   return worst == nullptr ? 1 : worst->outcome.seed;
 }
 
-// Throws OutputError if the design cannot have the fault, or is invalid with it.
-std::vector<Change> changes_of_run(Review& review, std::size_t index, const std::string& name, std::uint64_t seed) {
-  const Design& design = review.designs[index].design;
+[[noreturn]] void throw_fault_cannot_run(const std::string& name, const Design& design, const std::string& reason) {
   const std::string& variant = design.scenario->variant;
+  const std::string in_variant = variant.empty() ? "" : " in the variant " + variant;
+  throw OutputError{fmt::format("--fault {} cannot run{}, because {}", name, in_variant, reason)};
+}
+
+// Throws OutputError if the design cannot have the fault, or is invalid with it.
+std::vector<Change> changes_of_run(Review& review, std::size_t design_index, const std::string& name,
+                                   std::uint64_t seed) {
+  const Design& design = review.designs[design_index].design;
   const std::optional<std::size_t> fault = fault_index(design, name);
+  if (!fault) throw_fault_cannot_run(name, design, "it has no such fault");
   const FaultPlan plan =
-      fault ? plan_of_run({&review, index, {*fault, seed}}) : FaultPlan{.not_applicable = "it has no such fault"};
-  if (plan.changes.empty())
-    throw OutputError{fmt::format("--fault {} cannot run{}, because {}{}", name,
-                                  variant.empty() ? "" : " in the variant " + variant, plan.not_applicable,
-                                  plan.untested)};
-  load_plan({review.source, design, fault.value()}, plan);
+      plan_of_run({.review = &review, .design = design_index, .id = {.fault = *fault, .seed = seed}});
+  // A plan without changes has one of the two reasons.
+  if (plan.changes.empty()) throw_fault_cannot_run(name, design, plan.not_applicable + plan.untested);
+  // The scenario is loaded only to find its errors.
+  load_plan({.source = review.source, .design = design, .fault = *fault}, plan);
   return plan.changes;
 }
 
@@ -62,13 +70,17 @@ ChosenFault choose_fault_run(Review review, const std::string& fault, std::optio
                              const JudgeHost& host) {
   const std::string name = known_fault_name(review, fault);
   if (seed == 0) throw OutputError{"--seed: the runs of a review have the seeds 1, 2, 3 and so on"};
-  // With a given seed, the plan of most faults follows from the runs without a fault.
-  const bool runs_row = !seed || any_needs_trials(review, name);
-  run_rows(review, seed ? SeedRange{*seed, *seed} : seeds_of_all_designs(review),
-           runs_row ? name : std::string{kNoFault}, host);
-  ChosenFault chosen{{name}, seed ? *seed : worst_seed(review, name)};
-  for (std::size_t i = 0; i < review.designs.size(); ++i)
-    chosen.fault.changes[review.designs[i].design.scenario->variant] = changes_of_run(review, i, name, chosen.seed);
+  // With a given seed, the plan of most faults follows from the runs without a fault, so only those are needed.
+  const bool needs_runs_with_fault = !seed || any_needs_trials(review, name);
+  const std::string row_to_run = needs_runs_with_fault ? name : std::string{kNoFault};
+  const SeedRange seeds = seed ? SeedRange{*seed, *seed} : seeds_of_all_designs(review);
+  run_rows(review, seeds, row_to_run, host);
+
+  ChosenFault chosen{.fault = {.name = name}, .seed = seed ? *seed : worst_seed(review, name)};
+  for (std::size_t i = 0; i < review.designs.size(); ++i) {
+    const std::string& variant = review.designs[i].design.scenario->variant;
+    chosen.fault.changes[variant] = changes_of_run(review, i, name, chosen.seed);
+  }
   return chosen;
 }
 

@@ -10,11 +10,12 @@
 namespace kafkasim::sim {
 
 struct ChosenFault {
-  InjectedFault fault;
+  InjectedFault fault;  // the changes that turn each variant of the scenario into that run
   std::uint64_t seed = 1;
 };
 
-/// Without a seed, it runs the row and chooses its worst run. Throws OutputError if no design can have the fault.
+/// `fault` is the name or the label of a row. Without a seed, the function runs the row and chooses its worst run.
+/// Throws OutputError if the fault is unknown, if the seed is 0, or if the fault cannot run in one of the designs.
 ChosenFault choose_fault_run(Review review, const std::string& fault, std::optional<std::uint64_t> seed,
                              const JudgeHost& host);
 

@@ -1,4 +1,5 @@
-// One variant of a scenario as the subject of a review: its faults, its goals, and its steady traffic.
+// A design is one variant of a scenario as the subject of a review. The review runs the design under each fault, which
+// gives one row of its table. The runs have steady traffic, which has no end and no short peaks.
 #pragma once
 
 #include <cstddef>
@@ -15,23 +16,30 @@ namespace kafkasim::sim {
 
 /// A scenario file that has been read without an error.
 struct ReviewSource {
-  std::string file, text;
-  Overrides overrides;  // without a fault
+  std::string file, text;  // its path and its content
+  Overrides overrides;     // those of the command line, without `--fault`
   std::vector<ScenarioPtr> variants;
 };
 
 struct Design {
   ScenarioPtr scenario;  // as the user wrote it
-  Node tree;             // that scenario with the variant's settings and its `expect`
-  std::vector<ReviewFault> faults;
-  std::vector<ReviewGoal> goals;
+  Node tree;             // the YAML of that scenario, with the variant's settings and its `expect`
+
+  // The table:
+  std::vector<ReviewFault> faults;  // one for each row
+  std::vector<ReviewGoal> goals;    // the last one stands for the scenario's own `expect`
+
+  // The traffic:
   SteadyTraffic traffic;
-  WriterDepths writers;
-  /// The changes that remove the scenario's own run, and give it that traffic in a running system.
+  WriterDepths writers;  // the depth of a topic or a writing group is the number of groups that its output has passed
+  /// These changes remove the scenario's timeline and expectations, and give it `traffic` and `start: running`.
   std::vector<Change> steady_changes;
   Instant begin{};  // the earliest time of a fault
-  Instant end{};    // of the traffic without a fault
-  /// The seeds form cycles of this length, beginning with 1. Each run of a cycle has another target and another time.
+  Instant end{};    // the end of the traffic in the run without a fault
+
+  // The runs of a row:
+  /// The seeds form cycles of this length: with 3, the seeds 1 to 3 are the first cycle, and 4 to 6 the second. The
+  /// runs of one cycle apply the fault to different targets and at different times.
   std::uint64_t cycle = 3;
   std::uint64_t seeds = 3;  // the number of runs of a row by default; it is at most `cycle`
 
@@ -42,7 +50,8 @@ struct Design {
 /// The index of the row without a fault in Design::faults.
 inline constexpr std::size_t kRowWithoutFault = 0;
 
-/// In `last-copy`, each group that writes has a backlog of this length.
+/// A fault with ReviewFault::backlog pauses each group that writes to a topic, so that the group has the input of this
+/// much time waiting when the fault begins.
 inline constexpr Duration kWriterBacklog = 2s;
 
 /// Adds the errors of the key `review` to `diagnostics`.

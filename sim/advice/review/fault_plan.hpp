@@ -1,4 +1,7 @@
-// Writes one run of a review as changes of the scenario.
+// Plans the runs of a review. A plan has the changes that turn the user's scenario into one run: its traffic, the
+// timeline of the fault, the goals as lines of `expect`, and the limits by which the recovery is judged.
+//
+// `baseline` is the run without a fault that has the same seed. An own fault is one of the key `review.faults`.
 #pragma once
 
 #include <cstddef>
@@ -13,10 +16,10 @@ namespace kafkasim::sim {
 /// The run without a fault, with traffic until `end`.
 FaultPlan plan_baseline(const Design& design, Instant end);
 
-/// An own fault at the earliest time, whether it meets a record or not. It serves only to find errors.
+/// An own fault at the earliest time, whether it meets a record or not. The plan is only loaded, to find errors.
 FaultPlan plan_draft(const Design& design, const ReviewFault& fault);
 
-/// A standard or an own fault. The plan has no changes without a target.
+/// A standard or an own fault. If `chosen` has no target, the plan has no changes, but only the reason.
 FaultPlan plan_fault(const Design& design, const ReviewFault& fault, const Baseline& baseline,
                      const FaultTargets& chosen);
 
@@ -24,14 +27,17 @@ FaultPlan plan_fault(const Design& design, const ReviewFault& fault, const Basel
 /// are left out, because they may count the records.
 FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline, bool extends);
 
-/// The scenario's own start, without its timeline.
+/// The scenario as the user wrote it, but without its timeline and its expectations. The run shows what the start of
+/// the clients does by itself.
 FaultPlan plan_own_start(const Design& design);
 
-/// The scenario in which harmful_steps() tries the crashes of this target.
+/// The scenario in which harmful_steps() tries the crashes of this target. `held` is a record that the member
+/// processes for longer than usual, so that an automatic commit comes during the processing.
 FaultPlan plan_step_search(const Design& design, const ReviewFault& fault, const FaultTarget& target,
                            const std::optional<HeldRecord>& held);
 
-/// Like plan_fault(), but the target with this index crashes at the step. The others follow, so they cannot move it.
+/// Like plan_fault(), but `chosen.targets[index]` crashes at the time of `step`. The other targets crash no earlier, so
+/// that their crashes cannot change the time at which that member reaches the step.
 FaultPlan plan_step(const Design& design, const ReviewFault& fault, const Baseline& baseline, FaultTargets chosen,
                     std::size_t index, const HarmfulStep& step);
 

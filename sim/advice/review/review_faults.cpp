@@ -12,14 +12,25 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxOwnFaults = 100;
-
-ReviewFault::Subject fault_subject(const std::string& word) {
+ReviewFault::Subject parse_fault_subject(const std::string& word) {
   using enum ReviewFault::Subject;
-  for (const auto& [name, subject] : {std::pair{"rack", rack}, {"member", member}, {"producer", producer}})
-    if (word == name) return subject;
+  if (word == "rack") return rack;
+  if (word == "member") return member;
+  if (word == "producer") return producer;
   INVARIANT(word == "leader", "a standard fault meets a known subject");
   return leader;
+}
+
+ReviewFault::Need parse_fault_need(const std::string& word) {
+  using enum ReviewFault::Need;
+  if (word == "brokers") return brokers;
+  if (word == "quorum") return quorum;
+  if (word == "racks") return racks;
+  if (word == "replicas") return replicas;
+  if (word == "process") return process;
+  if (word == "acks") return acks;
+  INVARIANT(word == "rate", "a standard fault needs only known conditions");
+  return rate;
 }
 
 bool uses_placeholder(const Node& node, std::string_view word) {
@@ -28,78 +39,135 @@ bool uses_placeholder(const Node& node, std::string_view word) {
          std::ranges::any_of(node.fields, [&](const Field& field) { return uses_placeholder(field.value, word); });
 }
 
+ReviewFault read_standard_fault(const std::string& name, const Node& keys) {
+  const auto required = [&](const char* key) -> const Node& {
+    const Node* value = keys.find(key);
+    INVARIANT(value != nullptr, "a standard fault has each required key");
+    return *value;
+  };
+  const auto is_true = [&](const char* key) {
+    const Node* value = keys.find(key);
+    return value != nullptr && value->text == "true";
+  };
+  ReviewFault fault{.kind = ReviewFault::Kind::standard,
+                    .name = name,
+                    .label = required("label").text,
+                    .section = required("section").text,
+                    .short_label = required("short").text,
+                    .meets = parse_fault_subject(required("meets").text),
+                    .after = fixed_time(keys.find("after")).value_or(Duration{}),
+                    .backlog = fixed_time(keys.find("backlog")),
+                    .timeline = required("timeline"),
+                    .tries_each_step = is_true("each_step"),
+                    .is_double = is_true("double")};
+  if (const Node* needs = keys.find("needs"))
+    for (const Node& need : needs->items) fault.needs.push_back(parse_fault_need(need.text));
+  fault.may_miss_topics = uses_placeholder(fault.timeline, "$leader") || uses_placeholder(fault.timeline, "$zone");
+  return fault;
+}
+
+// The row without a fault, and then the faults of standard-faults.yml.
 std::vector<ReviewFault> read_standard_faults() {
   Diagnostics diagnostics;
   const Node root = parse_yaml("standard-faults.yml", standard_faults_text(), diagnostics);
   INVARIANT(!diagnostics.has_errors(), "the standard faults are valid YAML");
-  std::vector<ReviewFault> faults{{ReviewFault::Kind::none, std::string{kNoFault}, "No fault", "", "no fault"}};
-  for (const Field& field : root.fields) {
-    const auto required = [&](const char* key) -> const Node& {
-      const Node* value = field.value.find(key);
-      INVARIANT(value != nullptr, "a standard fault has each required key");
-      return *value;
-    };
-    ReviewFault fault{ReviewFault::Kind::standard, field.key, required("label").text, required("section").text,
-                      required("short").text};
-    fault.meets = fault_subject(required("meets").text);
-    fault.after = fixed_time(field.value.find("after")).value_or(Duration{});
-    if (const Node* needs = field.value.find("needs"))
-      for (const Node& need : needs->items) fault.needs.push_back(need.text);
-    fault.is_double = field.value.find("double") != nullptr;
-    fault.backlog = fixed_time(field.value.find("backlog"));
-    fault.tries_each_step = field.value.find("each_step") != nullptr;
-    fault.timeline = required("timeline");
-    fault.can_spare_topics = uses_placeholder(fault.timeline, "$leader") || uses_placeholder(fault.timeline, "$zone");
-    faults.push_back(std::move(fault));
-  }
+  std::vector<ReviewFault> faults;
+  faults.push_back({.kind = ReviewFault::Kind::none,
+                    .name = std::string{kNoFault},
+                    .label = "No fault",
+                    .section = "",
+                    .short_label = "no fault"});
+  for (const Field& field : root.fields) faults.push_back(read_standard_fault(field.key, field.value));
   return faults;
 }
 
-// It stands after the other faults of the clients.
-void add_bursts(const Node& bursts, std::vector<ReviewFault>& faults) {
-  const auto next = std::ranges::find_if(faults, [](const auto& fault) { return fault.is_double; });
-  ReviewFault fault{ReviewFault::Kind::standard, "burst", "The other peaks of the load", std::prev(next)->section,
-                    "other peaks of the load"};
-  fault.timeline = bursts;
-  faults.insert(next, std::move(fault));
+// The double faults stand last. The row `burst` goes before them, at the end of the preceding section.
+void add_burst_fault(const Node& bursts, std::vector<ReviewFault>& faults) {
+  const auto first_double = std::ranges::find_if(faults, &ReviewFault::is_double);
+  ReviewFault fault{.kind = ReviewFault::Kind::standard,
+                    .name = "burst",
+                    .label = "The other peaks of the load",
+                    .section = std::prev(first_double)->section,
+                    .short_label = "other peaks of the load",
+                    .timeline = bursts};
+  faults.insert(first_double, std::move(fault));
 }
 
-void add_own_fault(const Field& field, std::vector<ReviewFault>& faults, Diagnostics& diagnostics) {
-  const std::string name = name_of_label(field.key);
-  const auto known = std::ranges::find_if(faults, [&](const auto& fault) { return fault.name == name; });
-  const bool is_standard = known != faults.end() && known->kind == ReviewFault::Kind::standard;
-  if (field.value.kind == Node::Kind::nothing) {
-    std::vector<std::string> names;
-    for (const ReviewFault& fault : faults)
-      if (fault.kind == ReviewFault::Kind::standard) names.push_back(fault.name);
-    if (is_standard)
-      known->is_removed = true;
-    else
-      diagnostics.error(field.place,
-                        in_quotes(field.key) + " has no entries, and is no standard fault" + hint(field.key, names));
+// `field` is an entry of `review.faults` with the value `null`.
+void remove_standard_fault(const Field& field, std::vector<ReviewFault>& faults, Diagnostics& diagnostics) {
+  const auto named = std::ranges::find(faults, name_of_label(field.key), &ReviewFault::name);
+  if (named != faults.end() && named->kind == ReviewFault::Kind::standard) {
+    named->is_removed = true;
     return;
   }
-  if (name.empty() || name == kOwnTimeline || (known != faults.end() && !is_standard))
-    return diagnostics.error(field.place, "the label " + in_quotes(field.key) +
+  std::vector<std::string> standard_names;
+  for (const ReviewFault& fault : faults)
+    if (fault.kind == ReviewFault::Kind::standard) standard_names.push_back(fault.name);
+  diagnostics.error(field.place, in_quotes(field.key) + " has no entries, and is no standard fault" +
+                                     hint(field.key, standard_names));
+}
+
+// An own fault is a list of timeline entries, or a single entry. Returns nothing for any other value.
+std::optional<Node> timeline_of_own_fault(const Node& value) {
+  Node timeline;
+  timeline.kind = Node::Kind::list;
+  timeline.items = value.is_map() ? std::vector{value} : value.items;
+  if (timeline.items.empty() || !std::ranges::all_of(timeline.items, &Node::is_map)) return std::nullopt;
+  return timeline;
+}
+
+// An own fault with the name of a standard fault replaces that fault. Any other own fault is appended.
+void add_own_fault(const Field& field, std::vector<ReviewFault>& faults, Diagnostics& diagnostics) {
+  const std::string& label = field.key;
+  const std::string name = name_of_label(label);
+  const auto named = std::ranges::find(faults, name, &ReviewFault::name);
+  const bool replaces_standard = named != faults.end() && named->kind == ReviewFault::Kind::standard;
+  const bool is_name_taken = name == kOwnTimeline || (named != faults.end() && !replaces_standard);
+  if (name.empty() || is_name_taken)
+    return diagnostics.error(field.place, "the label " + in_quotes(label) +
                                               " does not tell this fault from another row; choose other words");
-  ReviewFault fault{ReviewFault::Kind::own, name, field.key, is_standard ? known->section : "Own", field.key};
-  fault.place = field.place;
-  fault.timeline.kind = Node::Kind::list;
-  fault.timeline.items = field.value.is_map() ? std::vector{field.value} : field.value.items;
-  const std::vector<Node>& entries = fault.timeline.items;
-  if (entries.empty() || !std::ranges::all_of(entries, [](const Node& entry) { return entry.is_map(); }))
+  std::optional<Node> timeline = timeline_of_own_fault(field.value);
+  if (!timeline)
     return diagnostics.error(field.value.place,
                              "a fault is a list of timeline entries, such as [{ crash: broker 1, for: 20s }]");
-  (is_standard ? *known : faults.emplace_back()) = std::move(fault);
+  ReviewFault fault{.kind = ReviewFault::Kind::own,
+                    .name = name,
+                    .label = label,
+                    .section = replaces_standard ? named->section : "Own",
+                    .short_label = label,
+                    .timeline = std::move(*timeline),
+                    .place = field.place};
+  if (replaces_standard)
+    *named = std::move(fault);
+  else
+    faults.push_back(std::move(fault));
+}
+
+void apply_own_faults(const Node& own_faults, std::vector<ReviewFault>& faults, Diagnostics& diagnostics) {
+  constexpr std::size_t kMaxOwnFaults = 100;
+  if (!own_faults.is_map())
+    return diagnostics.error(own_faults.place,
+                             "'faults' is a map from a label to timeline entries, such as "
+                             "{ Broker 1 is down: [{ crash: broker 1, for: 20s }] }");
+  if (own_faults.fields.size() > kMaxOwnFaults)
+    return diagnostics.error(own_faults.place,
+                             "a review can have at most " + std::to_string(kMaxOwnFaults) + " own faults");
+  for (const Field& field : own_faults.fields) {
+    if (field.value.kind == Node::Kind::nothing)
+      remove_standard_fault(field, faults, diagnostics);
+    else
+      add_own_fault(field, faults, diagnostics);
+  }
 }
 
 }  // namespace
 
 std::string name_of_label(std::string_view label) {
+  constexpr unsigned char kFirstNonAscii = 0x80;  // the bytes of other UTF-8 characters count as letters
   std::string name;
   for (const char c : label) {
     const auto byte = static_cast<unsigned char>(c);
-    if (std::isalnum(byte) != 0 || byte >= 0x80)
+    if (std::isalnum(byte) != 0 || byte >= kFirstNonAscii)
       name += static_cast<char>(std::tolower(byte));
     else if (!name.empty() && !name.ends_with('-'))
       name += '-';
@@ -108,22 +176,18 @@ std::string name_of_label(std::string_view label) {
   return name;
 }
 
-std::vector<ReviewFault> review_faults(const Node* own, const Node& bursts, bool has_own_timeline,
+std::vector<ReviewFault> review_faults(const Node* own_faults, const Node& bursts, bool has_own_timeline,
                                        Diagnostics& diagnostics) {
   static const std::vector<ReviewFault> kStandardFaults = read_standard_faults();
   std::vector<ReviewFault> faults = kStandardFaults;
-  if (!bursts.items.empty()) add_bursts(bursts, faults);
-  if (own != nullptr && !own->is_map())
-    diagnostics.error(own->place,
-                      "'faults' is a map from a label to timeline entries, such as "
-                      "{ Broker 1 is down: [{ crash: broker 1, for: 20s }] }");
-  else if (own != nullptr && own->fields.size() > kMaxOwnFaults)
-    diagnostics.error(own->place, "a review can have at most " + std::to_string(kMaxOwnFaults) + " own faults");
-  else if (own != nullptr)
-    for (const Field& field : own->fields) add_own_fault(field, faults, diagnostics);
+  if (!bursts.items.empty()) add_burst_fault(bursts, faults);
+  if (own_faults != nullptr) apply_own_faults(*own_faults, faults, diagnostics);
   if (has_own_timeline)
-    faults.push_back({ReviewFault::Kind::own_timeline, std::string{kOwnTimeline}, "The scenario's own run", "Own",
-                      "the scenario's own run"});
+    faults.push_back({.kind = ReviewFault::Kind::own_timeline,
+                      .name = std::string{kOwnTimeline},
+                      .label = "The scenario's own run",
+                      .section = "Own",
+                      .short_label = "the scenario's own run"});
   return faults;
 }
 

@@ -1,5 +1,7 @@
-// Chooses the target of a fault in one run of a review, and its time. The busiest target comes first, and each further
-// run of a cycle has another one.
+// Chooses the targets of a fault in one run of a review, and the time at which the fault begins for each target.
+//
+// The seeds of a review form cycles of Design::cycle runs. The first run of a cycle takes the busiest target, and each
+// later run takes another one if there is one. A baseline is the run without a fault that has the same seed.
 #pragma once
 
 #include <map>
@@ -12,16 +14,20 @@
 
 namespace kafkasim::sim {
 
+/// A partition's leader, a member or a producer that a fault is applied to.
 struct FaultTarget {
-  Instant begin{};
-  std::map<std::string, Node> words{};  // the values of $leader and the other words of standard-faults.yml
-  const ObservedWork* work = nullptr;   // in the last baseline
+  Instant begin{};                             // of the fault
+  std::map<std::string, Node> placeholders{};  // the values of "$leader" and the others in the fault's timeline
+  const ObservedWork* work = nullptr;          // points into the baseline of the run
 };
 
 struct FaultTargets {
-  std::vector<FaultTarget> targets{};  // one, or one for each group or producer
-  FaultPlan plan{};                    // without its changes and its timeline
-  /// One member for each further kind of application in the groups of the targets.
+  /// One leader, or one member of each group, or one instance of each producer. If it is empty, `plan` has the reason.
+  std::vector<FaultTarget> targets{};
+  /// The reasons, the assumption and the topics of the run's plan. Its changes and its timeline are still empty.
+  FaultPlan plan{};
+  /// The members of a group can run different applications. This list has one member for each application other than
+  /// that of the group's target.
   std::vector<FaultTarget> other_members{};
 };
 

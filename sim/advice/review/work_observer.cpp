@@ -13,10 +13,8 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr Duration kWaitingSampleInterval = 250ms;
-constexpr Duration kMomentDistance = 50ms;  // nearer moments add nothing
-
-// The mean of equally spaced quantiles.
+// Approximates the mean without random numbers. A draw maps a 64-bit number to a duration, so the function divides the
+// range of those numbers into equal steps, and averages the draws at the middle of each step.
 Duration mean_duration(const Distribution& distribution) {
   constexpr std::uint64_t kQuantiles = 256, kStep = UINT64_MAX / kQuantiles;
   Duration sum{};
@@ -24,6 +22,7 @@ Duration mean_duration(const Distribution& distribution) {
   return sum / static_cast<std::int64_t>(kQuantiles);
 }
 
+// The number of the group's first member that behaves like `member`.
 int application_of(const GroupSpec& group, const MemberSpec& member) {
   const auto behaviour = [](const MemberSpec& spec) {
     return std::tie(spec.topics, spec.commit, spec.workers, spec.failure, spec.deduplicate, spec.pipeline,
@@ -47,23 +46,24 @@ bool WorkObserver::watches(std::size_t note_kind) const {
 }
 
 void WorkObserver::executing(const World& world, std::uint64_t /*number*/, const Event& /*event*/) {
-  if (run_.machines.empty()) list_machines(world);
+  constexpr Duration kWaitingSampleInterval = 250ms;
+  if (run_.machines.empty()) list_machines_and_groups(world);
   if (world.now() < next_sample_ || world.now() > end_) return;
   next_sample_ = world.now() + kWaitingSampleInterval;
-  sample(world);
+  sample_waiting_records(world);
 }
 
-void WorkObserver::list_machines(const World& world) {
+void WorkObserver::list_machines_and_groups(const World& world) {
   for (const Host& host : View{world}.hosts()) {
     const bool is_voter = host.voter || host.role == Role::zookeeper;
     if (is_voter || host.role == Role::broker || host.role == Role::consumer)
-      run_.machines.push_back({host.name, host.rack, is_voter});
+      run_.machines.push_back({.name = host.name, .rack = host.rack, .is_voter = is_voter});
     const std::string group = without_instance(host.name);
     if (host.role == Role::consumer && !std::ranges::contains(run_.groups, group)) run_.groups.push_back(group);
   }
 }
 
-void WorkObserver::sample(const World& world) {
+void WorkObserver::sample_waiting_records(const World& world) {
   const View view{world};
   std::map<std::string, std::int64_t> records;
   for (const GroupSpec& group : view.scenario().consumers)
@@ -73,56 +73,73 @@ void WorkObserver::sample(const World& world) {
         producer.counts.sent - producer.counts.acked - producer.counts.failed;
   const Duration third = (end_ - begin_) / 3;
   for (const auto& [client, count] : records) {
-    Waiting& waiting = waiting_[client];
-    if (view.now() < begin_ + third) waiting.early_peak = std::max(waiting.early_peak, count);
-    if (view.now() > end_ - third) waiting.late_low = std::min(waiting.late_low, count);
+    WaitingRecords& waiting = waiting_[client];
+    if (view.now() < begin_ + third) waiting.most_in_first_third = std::max(waiting.most_in_first_third, count);
+    if (view.now() > end_ - third)
+      waiting.fewest_in_last_third = std::min(waiting.fewest_in_last_third.value_or(count), count);
   }
 }
 
-// A fault at the same nanosecond could come before the event, so the moment is the next whole microsecond.
-void WorkObserver::add_moment(ObservedWork& work, Instant at, std::int64_t records) const {
+// Counts the records, and adds a moment for them unless the previous moment is close.
+void WorkObserver::add_records(ObservedWork& work, Instant at, std::int64_t records) const {
+  constexpr Duration kLeastMomentDistance = 50ms;
   work.records += records;
+  // A fault at the same nanosecond could come before the event, so the moment is the next whole microsecond.
   const Instant moment = kStart + ((at - kStart) / 1us + 1) * 1us;
-  if (moment < end_ && (work.moments.empty() || moment >= work.moments.back() + kMomentDistance))
-    work.moments.push_back(moment);
+  const bool is_close_to_previous = !work.moments.empty() && moment < work.moments.back() + kLeastMomentDistance;
+  if (moment < end_ && !is_close_to_previous) work.moments.push_back(moment);
 }
 
 void WorkObserver::noted(const World& world, HostIndex who, const Note& note) {
-  const View view{world};
-  const Host& host = view.host(who);
-  if (const auto* appended = get_if<LogAppended>(&note)) {
-    const PartitionRegistration* partition = view.served_partition(appended->partition);
-    if (partition == nullptr || view.broker_host(partition->leader) != &host) return;
-    ObservedWork& work = partitions_[appended->partition];
-    if (work.name.empty()) {
-      work = {view.names().name(appended->partition), view.names().topic(appended->partition.topic)};
-      work.broker = host.name;
-      work.rack = host.rack;
-      for (const BrokerId replica : partition->replicas) work.replicas.insert(view.broker_host(replica)->name);
-    }
-    add_moment(work, view.now(), appended->to.value() - appended->from.value());
-  } else {
-    ObservedWork& work = producers_[who];
-    if (work.name.empty()) work = {host.name, without_instance(host.name)};
-    add_moment(work, view.now(), 1);
-  }
+  if (const auto* appended = get_if<LogAppended>(&note))
+    note_append(world, who, *appended);
+  else
+    note_sent_batch(world, who);  // BatchSent is the only other note that watches() accepts
 }
 
-// The moment is late in the work of the poll, so that a commit before the work is complete.
+// Only the appends of a partition's leader count.
+void WorkObserver::note_append(const World& world, HostIndex broker, const LogAppended& appended) {
+  const View view{world};
+  const Host& host = view.host(broker);
+  const PartitionRegistration* partition = view.served_partition(appended.partition);
+  if (partition == nullptr || view.broker_host(partition->leader) != &host) return;
+  ObservedWork& work = partitions_[appended.partition];
+  if (work.name.empty()) {
+    work = {.name = view.names().name(appended.partition),
+            .owner = view.names().topic(appended.partition.topic),
+            .leader = host.name,
+            .leader_rack = host.rack};
+    for (const BrokerId replica : partition->replicas) work.replicas.insert(view.broker_host(replica)->name);
+  }
+  add_records(work, view.now(), appended.to.value() - appended.from.value());
+}
+
+void WorkObserver::note_sent_batch(const World& world, HostIndex producer) {
+  const View view{world};
+  const std::string& name = view.host(producer).name;
+  ObservedWork& work = producers_[producer];
+  if (work.name.empty()) work = {.name = name, .owner = without_instance(name)};
+  add_records(work, view.now(), 1);
+}
+
 void WorkObserver::poll_returned(const World& world, HostIndex who, const PollReturned& returned) {
   const View view{world};
   const ConsumerDriver* driver = view.consumer_driver(who);
   if (returned.records.empty() || driver == nullptr) return;
   ObservedWork& work = members_[who];
   if (work.name.empty()) {
-    work = {view.host(who).name, without_instance(view.host(who).name)};
-    work.process = mean_duration(driver->process);
-    work.application = application_of(view.scenario().consumers[driver->group], driver->member);
+    work = {.name = view.host(who).name,
+            .owner = without_instance(view.host(who).name),
+            .mean_processing_time = mean_duration(driver->process),
+            .application = application_of(view.scenario().consumers[driver->group], driver->member)};
   }
   std::int64_t records = 0;
   for (const PolledRecords& range : returned.records) records += range.count;
-  const std::int64_t rounds = std::max<std::int64_t>(1, records / std::max(1, driver->member.workers.threads));
-  add_moment(work, view.now() + work.process * rounds * 3 / 4, records);
+  const int threads = std::max(1, driver->member.workers.threads);
+  const std::int64_t records_per_thread = std::max<std::int64_t>(1, records / threads);
+  const Duration time_to_process = work.mean_processing_time * records_per_thread;
+  // The moment is after three quarters of the processing. A commit that precedes the processing is complete by then.
+  add_records(work, view.now() + time_to_process * 3 / 4, records);
 }
 
 ObservedRun WorkObserver::take() {
@@ -130,7 +147,8 @@ ObservedRun WorkObserver::take() {
   for (auto& [host, work] : members_) run_.members.push_back(std::move(work));
   for (auto& [host, work] : producers_) run_.producers.push_back(std::move(work));
   for (const auto& [client, waiting] : waiting_)
-    if (waiting.late_low != INT64_MAX && waiting.late_low > waiting.early_peak) run_.overloaded.push_back(client);
+    if (waiting.fewest_in_last_third && *waiting.fewest_in_last_third > waiting.most_in_first_third)
+      run_.overloaded.push_back(client);
   return std::move(run_);
 }
 

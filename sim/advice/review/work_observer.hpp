@@ -1,5 +1,5 @@
-// Finds the moments of a run without a fault at which each machine has a record. A run with a fault is the same until
-// that fault, so a fault at such a moment meets a record.
+// Observes a run without a fault, and records when each partition, member and producer has a record. A run with a fault
+// is identical until that fault begins, so a fault at such a moment is sure to affect a record.
 #pragma once
 
 #include <cstdint>
@@ -16,30 +16,44 @@ namespace kafkasim::sim {
 
 /// The work of one partition, member or producer.
 struct ObservedWork {
-  std::string name;   // "orders-3", "billing/2" or "checkout"
-  std::string owner;  // the topic, the group or the producer
-  std::int64_t records = 0;        // batches, for a producer
-  std::vector<Instant> moments{};  // ascending
-  // Of a partition:
-  std::string broker{}, rack{};  // of its leader
-  std::set<std::string> replicas{};  // the brokers
-  // Of a member:
-  Duration process{};  // the mean for each record
-  int application = 0;  // the number of its group's first member that reads, commits and fails in the same way
+  std::string name;          // "orders-3", "billing/2" or "checkout"
+  std::string owner;         // the topic, the group or the producer
+  std::int64_t records = 0;  // a producer counts its batches instead
+  /// The times at which the leader has just appended a record, the member processes one, or the producer has just sent
+  /// one. They are in ascending order.
+  std::vector<Instant> moments{};
 
+  // Only for a partition:
+  std::string leader{}, leader_rack{};
+  std::set<std::string> replicas{};  // the names of the brokers
+
+  // Only for a member:
+  Duration mean_processing_time{};  // of one record
+  /// Members of a group that read, commit and fail in the same way run the same application. An application is
+  /// identified by the number of its first member.
+  int application = 0;
+
+  /// The first of the moments that is not before `from`.
   std::optional<Instant> first_moment(Instant from) const;
+  /// Both ends are included.
+  bool has_moment_between(Instant from, Instant to) const { return first_moment(from).value_or(kNever) <= to; }
+  /// Whether the partition belongs to an internal topic, such as __consumer_offsets.
+  bool is_internal() const { return owner.starts_with("__"); }
 };
 
 struct ObservedMachine {
-  std::string name, rack;
-  bool is_voter = false;  // of the controller quorum, or a ZooKeeper server
+  std::string name;
+  std::string rack;       // empty if the machine has none
+  bool is_voter = false;  // the machine is a voter of the controller quorum, or a ZooKeeper server
 };
 
 struct ObservedRun {
-  std::vector<ObservedWork> partitions, members, producers;  // those that had records
+  std::vector<ObservedWork> partitions, members, producers;  // only those that had records
   std::vector<ObservedMachine> machines;                     // the brokers, voters and members
   std::vector<std::string> groups;                           // also those without records
-  std::vector<std::string> overloaded;                       // the clients whose waiting records grow all the time
+  /// The groups and producers that fall behind: throughout the last third of the steady traffic, they have more waiting
+  /// records than ever in the first third.
+  std::vector<std::string> overloaded;
 };
 
 class WorkObserver final : public EventObserver {
@@ -52,22 +66,26 @@ class WorkObserver final : public EventObserver {
   void noted(const World& world, HostIndex who, const Note& note) override;
   void poll_returned(const World& world, HostIndex who, const PollReturned& returned) override;
 
+  /// Moves the result out. Call it once, after the run.
   ObservedRun take();
 
  private:
-  /// The waiting records of one client.
-  struct Waiting {
-    std::int64_t early_peak = 0, late_low = INT64_MAX;
+  /// The number of records that a group has not processed, or for which a producer has no result yet.
+  struct WaitingRecords {
+    std::int64_t most_in_first_third = 0;
+    std::optional<std::int64_t> fewest_in_last_third{};  // empty until that third has a sample
   };
 
-  void list_machines(const World& world);
-  void sample(const World& world);
-  void add_moment(ObservedWork& work, Instant at, std::int64_t records) const;
+  void list_machines_and_groups(const World& world);
+  void sample_waiting_records(const World& world);
+  void note_append(const World& world, HostIndex broker, const LogAppended& appended);
+  void note_sent_batch(const World& world, HostIndex producer);
+  void add_records(ObservedWork& work, Instant at, std::int64_t records) const;
 
   Instant begin_, end_, next_sample_;
   std::map<TopicPartition, ObservedWork> partitions_;
   std::map<HostIndex, ObservedWork> members_, producers_;
-  std::map<std::string, Waiting> waiting_;
+  std::map<std::string, WaitingRecords> waiting_;  // by the name of the group or the producer
   ObservedRun run_;
 };
 
