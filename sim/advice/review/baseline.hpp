@@ -1,4 +1,4 @@
-// The run of a design without a fault: how long it must be, its verdict, and what a fault adds to it.
+// A baseline is the run of a design without a fault. These functions decide how long it must be, and judge it.
 #pragma once
 
 #include <optional>
@@ -12,25 +12,23 @@
 namespace kafkasim::sim {
 
 struct Baseline {
-  ObservedRun work;
+  ObservedRun work;  // where and when the run had records; the targets of the faults are chosen from these
   ReviewedRun run;
-  Instant end = kStart;  // of its traffic
+  Instant end = kStart;  // the end of the traffic
 };
 
 /// The clients that fall behind without a fault.
 std::vector<std::string> overloaded_clients(const Baseline& baseline);
 
-/// Whether records wait so long that a short run may have missed their usual peak.
+/// Whether records wait so long that a longer run may show a higher peak of their waiting time.
 bool may_miss_longest_wait(const Baseline& baseline);
 
-/// A later end of the traffic, if this run had too few failing or slow records to show what they do.
+/// A later end of the traffic, if the run had too few failing or slow records to show their effect. Returns nothing if
+/// the run had enough of them, or if a longer run would take too much time.
 std::optional<Instant> end_for_rare_records(const Design& design, const Baseline& baseline);
 
-/// The run of the row without a fault.
+/// The baseline's run as the row without a fault shows it: with a failure for each overloaded client, and with notes on
+/// the parts of the design that the run has not tested.
 ReviewedRun judge_baseline(const Design& design, const Baseline& baseline);
-
-/// Removes the harms, and the failures of conditions on records, that `usual` has as often. `factor` is the ratio of
-/// the two runs' records.
-void remove_usual_harms(const ReviewedRun& usual, double factor, ReviewedRun& run);
 
 }  // namespace kafkasim::sim

@@ -18,10 +18,11 @@ class CommitExceptions final : public EventObserver {
  public:
   explicit CommitExceptions(const Design& design);
 
-  /// It is null if no group of the design needs it.
-  EventObserver* observer() { return open_keys_.empty() ? nullptr : this; }
-  /// Such as "consumers.billing.on.commit.error".
-  std::vector<KeyPath> keys() const { return {std::from_range, thrown_}; }
+  /// The observer to pass to the run: this object, or null if the design has no member to watch.
+  EventObserver* observer() { return unset_key_of_member_.empty() ? nullptr : this; }
+  /// The keys that the design does not set, of the groups in which commitSync() has thrown. An example is
+  /// "consumers.billing.on.commit.error".
+  std::vector<KeyPath> keys() const { return {std::from_range, keys_with_exception_}; }
 
   bool watches(std::size_t /*note_kind*/) const override { return false; }
   void executing(const World& /*world*/, std::uint64_t /*number*/, const Event& /*event*/) override {}
@@ -29,8 +30,9 @@ class CommitExceptions final : public EventObserver {
   void call_returned(const World& world, HostIndex who, const CallReturned& returned) override;
 
  private:
-  std::map<std::string, KeyPath> open_keys_;  // by member
-  std::set<KeyPath> thrown_;
+  /// For each member that calls commitSync(), such as "billing/2", its key `on.commit.error` if the design omits it.
+  std::map<std::string, KeyPath> unset_key_of_member_;
+  std::set<KeyPath> keys_with_exception_;
 };
 
 }  // namespace kafkasim::sim

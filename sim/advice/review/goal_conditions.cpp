@@ -12,24 +12,34 @@
 namespace kafkasim::sim {
 namespace {
 
-bool counts_records(const Expression& metric) {
+// Whether the symptom is something that happens to records, as opposed to a wait or an error of a client.
+bool is_record_symptom(SymptomKind kind) {
   using enum SymptomKind;
-  constexpr SymptomKind kFates[] = {lost,      failed,     removed, passed, skipped, reordered,
-                                    uncertain, duplicated, aborted, split,  diverged};
-  const std::vector<const Name*> rows = find_names(metric.text);
-  if (metric.kind != Expression::Kind::name || rows.empty() || rows.front()->dimension == Dimension::duration)
-    return false;
-  if (const FigureRow* figure = figure_of_metric(metric.text)) return figure->section <= TableSection::order;
+  constexpr SymptomKind kRecordSymptoms[] = {lost,      failed,     removed, passed, skipped, reordered,
+                                             uncertain, duplicated, aborted, split,  diverged};
+  return std::ranges::contains(kRecordSymptoms, kind);
+}
+
+bool is_section_about_records(TableSection section) {
+  return section == TableSection::scenario || section == TableSection::durability || section == TableSection::order;
+}
+
+// A metric with a figure is classified by the figure's section of the table. Any other metric is classified by the
+// first symptom that a high value indicates.
+bool counts_records(const Expression& metric) {
+  if (metric.kind != Expression::Kind::name) return false;
+  const std::vector<const Name*> definitions = find_names(metric.text);
+  if (definitions.empty() || definitions.front()->dimension == Dimension::duration) return false;
+  if (const FigureRow* figure = figure_of_metric(metric.text)) return is_section_about_records(figure->section);
   const MetricProblems* problems = problems_of_metric(metric.text);
-  return problems != nullptr && !problems->too_high.empty() &&
-         std::ranges::contains(kFates, problems->too_high.front());
+  return problems != nullptr && !problems->too_high.empty() && is_record_symptom(problems->too_high.front());
 }
 
 bool measures(const Expression& metric, Figure figure) {
   return metric.kind == Expression::Kind::name && metric.text == id_of(figure);
 }
 
-// Writes the line again with `step_recovery`. It goes from right to left, so that the columns stay valid.
+// Replaces each `recovery` in the line with `step_recovery`, from right to left, so that the columns stay valid.
 std::string line_for_each_step(std::string text, std::vector<Expression> metrics) {
   stable_order(metrics, [](const auto& a, const auto& b) { return a.column > b.column; });
   for (const Expression& metric : metrics)
@@ -38,16 +48,13 @@ std::string line_for_each_step(std::string text, std::vector<Expression> metrics
   return text;
 }
 
-// `node` is a part of the condition's `item_for_each_step`.
-void read_lines(Node& node, GoalCondition& condition) {
-  for (Field& field : node.fields) read_lines(field.value, condition);
-  for (Node& item : node.items) read_lines(item, condition);
-  if (!node.is_text()) return;
-  const std::shared_ptr<const Line> line = shared_line(node.text);
-  const std::vector<Expression> metrics = metrics_of(line.get());
-  condition.metrics.append_range(metrics);
-  condition.has_time_scope = line && line->scope.kind != TimeScope::Kind::plain;
-  node.text = line_for_each_step(node.text, metrics);
+// The text nodes in `node`, at any depth. Each of them is one line.
+std::vector<Node*> condition_lines_in(Node& node) {
+  std::vector<Node*> lines;
+  for (Field& field : node.fields) lines.append_range(condition_lines_in(field.value));
+  for (Node& item : node.items) lines.append_range(condition_lines_in(item));
+  if (node.is_text()) lines.push_back(&node);
+  return lines;
 }
 
 }  // namespace
@@ -75,8 +82,14 @@ bool need_recovery_time(const std::vector<Expression>& metrics) {
 }
 
 GoalCondition read_goal_condition(const Node& item) {
-  GoalCondition condition{item, item};
-  read_lines(condition.item_for_each_step, condition);
+  GoalCondition condition{.item = item, .item_for_each_step = item};
+  for (Node* node : condition_lines_in(condition.item_for_each_step)) {
+    const std::shared_ptr<const Line> line = shared_line(node->text);
+    const std::vector<Expression> metrics = metrics_of(line.get());
+    condition.metrics.append_range(metrics);
+    condition.has_time_scope = line && line->scope.kind != TimeScope::Kind::plain;
+    node->text = line_for_each_step(node->text, metrics);
+  }
   return condition;
 }
 

@@ -11,8 +11,9 @@
 namespace kafkasim::sim {
 namespace {
 
-// A member sends a record again when it processes the input again, and `on.failure: resend` does so at once. The
-// reading group, or the pipeline, then shows whether the record is missing.
+// Whether the application repairs the harm by sending the records again. A member does so when it processes the input
+// again, and a producer with `on.failure: resend` does so at once. If such a record stays missing, a figure of the
+// consuming group or of the pipeline shows that.
 bool is_sent_again(const Scenario& scenario, const FigureValue& harm) {
   if (is_output_of_members(scenario, harm)) return harm_kind(harm.figure) == HarmKind::missing;
   return harm.figure == Figure::failed && std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
@@ -27,28 +28,55 @@ bool aborts_by_choice(const Scenario& scenario, const std::string& client) {
   });
 }
 
-// Kafka keeps no order between topics. A retry topic is different, because its records had an order in their first one.
-std::int64_t unordered_by_design(const Scenario& scenario, std::span<const FigureValue> figures,
-                                 const std::string& client) {
+// The failed records that the client's own aborts removed before they were sent.
+std::int64_t records_aborted_by_choice(const Scenario& scenario, const FaultRun& run, const std::string& client) {
+  if (!aborts_by_choice(scenario, client) || !run.aborted_unsent.contains(client)) return 0;
+  return run.aborted_unsent.at(client);
+}
+
+bool group_has_retry_topics(const Scenario& scenario, const std::string& name) {
   for (const GroupSpec& group : scenario.consumers)
     for (const MemberSpec& member : group.members)
-      if (group.name == client && !member.failure.retry_topics.empty()) return 0;
+      if (group.name == name && !member.failure.retry_topics.empty()) return true;
+  return false;
+}
+
+// The records that are out of key order only between topics, where Kafka guarantees no order. A group with retry topics
+// has no such records, because a retried record had an order in its original topic.
+std::int64_t unordered_by_design(const Scenario& scenario, std::span<const FigureValue> figures,
+                                 const std::string& client) {
+  if (group_has_retry_topics(scenario, client)) return 0;
   for (const FigureValue& value : figures)
     if (value.figure == Figure::out_of_key_order_across_topics && value.client == client) return value.amount;
   return 0;
 }
 
-// No group processes a dead letter in the design, so only the other topics of the client count.
-bool is_skipped_by_readers(const Scenario& scenario, const FigureValue& harm) {
-  if (harm.figure != Figure::duplicated && harm.figure != Figure::twice) return false;
+// The part of the figure's amount that the design intends, and that is therefore no harm.
+std::int64_t intended_amount(const Scenario& scenario, const FaultRun& run, const FigureValue& value) {
+  if (value.figure == Figure::out_of_key_order) return unordered_by_design(scenario, run.figures, value.client);
+  if (value.figure == Figure::failed) return records_aborted_by_choice(scenario, run, value.client);
+  return 0;
+}
+
+// The topics to which the harm's client has written the duplicates.
+std::set<std::string> topics_with_duplicates(const Scenario& scenario, const FigureValue& harm) {
   std::set<std::string> topics;
   for (const ProducerSpec& producer : scenario.producers)
     if (without_instance(producer.name) == harm.client) topics.insert_range(producer.topics);
   for (const GroupSpec& group : scenario.consumers)
     for (const MemberSpec& member : group.members) {
+      // Figure::twice counts the duplicates in the output topic of a pipeline.
       if (member.pipeline.name == harm.client && harm.figure == Figure::twice) topics = {member.pipeline.to};
+      // No group of the design processes dead letters, so their topic counts only if the client has no other one.
       if (group.name == harm.client && topics.size() > 1) topics.erase(member.failure.dead_letter);
     }
+  return topics;
+}
+
+// Whether the harm is about duplicates that every consuming group skips.
+bool is_skipped_by_readers(const Scenario& scenario, const FigureValue& harm) {
+  if (harm.figure != Figure::duplicated && harm.figure != Figure::twice) return false;
+  const std::set<std::string> topics = topics_with_duplicates(scenario, harm);
   return !topics.empty() &&
          std::ranges::all_of(topics, [&](const std::string& topic) { return is_deduplicated(scenario, topic); });
 }
@@ -60,7 +88,8 @@ bool ReviewedHarm::is_deduplicated() const {
 }
 
 bool is_output_of_members(const Scenario& scenario, const FigureValue& value) {
-  if (value.role != ClientRole::producer) return value.role == ClientRole::group_producers;
+  if (value.role == ClientRole::group_producers) return true;
+  if (value.role != ClientRole::producer) return false;
   return std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
     return !producer.pipeline.empty() && producer.pipeline == value.client;
   });
@@ -69,14 +98,11 @@ bool is_output_of_members(const Scenario& scenario, const FigureValue& value) {
 std::vector<ReviewedHarm> harms_to_records(const Scenario& scenario, const FaultRun& run) {
   std::vector<ReviewedHarm> harms;
   for (FigureValue value : run.figures) {
-    if (value.figure == Figure::out_of_key_order)
-      value.amount -= unordered_by_design(scenario, run.figures, value.client);
-    if (value.figure == Figure::failed && aborts_by_choice(scenario, value.client) &&
-        run.aborted_unsent.contains(value.client))
-      value.amount -= run.aborted_unsent.at(value.client);
-    if (value.amount <= 0 || row_of(value.figure).word.empty() || is_sent_again(scenario, value)) continue;
+    value.amount -= intended_amount(scenario, run, value);
+    const bool is_harm_to_records = !row_of(value.figure).word.empty();
+    if (value.amount <= 0 || !is_harm_to_records || is_sent_again(scenario, value)) continue;
     const HarmKind kind = is_skipped_by_readers(scenario, value) ? HarmKind::repeated_work : harm_kind(value.figure);
-    harms.push_back({value, kind});
+    harms.push_back({.value = value, .kind = kind});
   }
   return harms;
 }
@@ -84,17 +110,23 @@ std::vector<ReviewedHarm> harms_to_records(const Scenario& scenario, const Fault
 HarmKind harm_kind(Figure figure) {
   const FigureRow& row = row_of(figure);
   if (row.harm == Harm::repeated_work) return HarmKind::repeated_work;
-  if (row.harm != Harm::wrong_data || row.why == SymptomKind::skipped) return HarmKind::missing;
-  return row.why == SymptomKind::reordered ? HarmKind::order : HarmKind::duplicates;
+  if (row.harm != Harm::wrong_data) return HarmKind::missing;
+  // Wrong data is classified by its symptom. For example, a count that is too low has skipped records.
+  if (row.why == SymptomKind::skipped) return HarmKind::missing;
+  if (row.why == SymptomKind::reordered) return HarmKind::order;
+  return HarmKind::duplicates;
 }
 
 const ReviewedHarm* worst_harm(std::span<const ReviewedHarm> harms, std::optional<HarmKind> of_kind) {
+  // The lower rank is the worse harm. The figure only breaks ties.
   const auto rank = [](const ReviewedHarm& harm) {
     return std::tuple{harm.is_accepted, harm.kind, -harm.value.amount, harm.value.figure};
   };
   const ReviewedHarm* worst = nullptr;
-  for (const ReviewedHarm& harm : harms)
-    if ((!of_kind || harm.kind == *of_kind) && (worst == nullptr || rank(harm) < rank(*worst))) worst = &harm;
+  for (const ReviewedHarm& harm : harms) {
+    if (of_kind && harm.kind != *of_kind) continue;
+    if (worst == nullptr || rank(harm) < rank(*worst)) worst = &harm;
+  }
   return worst;
 }
 

@@ -1,4 +1,5 @@
-// Selects the figures of a run that a review shows and judges. The table of figures decides which ones are harms.
+// Selects the figures of a run that a review shows and judges. A figure is a harm to records if the table of figures
+// gives it a word for the cells of a review (FigureRow::word), such as "lost".
 #pragma once
 
 #include <cstdint>
@@ -13,36 +14,39 @@
 
 namespace kafkasim::sim {
 
-/// The most serious one comes first. Each but the last has a default goal.
+/// The most serious kind comes first. Each kind except `repeated_work` has a default goal that rules it out.
 enum class HarmKind : std::uint8_t { missing, duplicates, order, repeated_work };
 
 struct ReviewedHarm {
   FigureValue value;
   HarmKind kind = HarmKind::missing;
-  bool is_accepted = false;  // its goal is removed, or replaced by conditions that hold
+  bool is_accepted = false;  // the user has removed the harm's goal, or replaced it with conditions that hold
 
   bool fails_goal() const { return kind != HarmKind::repeated_work && !is_accepted; }
-  /// Whether these are duplicates that each reader skips.
+  /// Whether these are duplicates that every consuming group skips. They count as repeated work.
   bool is_deduplicated() const;
 };
 
 /// Whether the figure is about the sends of a group's members or a pipeline's instances.
 bool is_output_of_members(const Scenario& scenario, const FigureValue& value);
 
-/// The figures that have a `word` and are not 0, without those that the application repairs by sending again, and
-/// without the order of keys between topics. A record that the application's own abort has failed is no harm.
+/// The harms of a run whose amount is above 0. These records do not count:
+///   - records that the application sends again,
+///   - records that are out of key order only between different topics,
+///   - records that failed because the application chose to abort their transaction.
 std::vector<ReviewedHarm> harms_to_records(const Scenario& scenario, const FaultRun& run);
 
-/// The kind of harm that a figure with a `word` counts, unless the readers deduplicate.
+/// The kind of harm that the figure counts. The figure must be a harm to records. Deduplication is not considered.
 HarmKind harm_kind(Figure figure);
 
-/// The most serious one, or the largest one of a kind. An accepted harm hides no other. It is null if there is none.
+/// The worst harm, among those of `of_kind` if it is given, or null. A harm that is not accepted is worse than an
+/// accepted one. After that the kind decides, and then the amount.
 const ReviewedHarm* worst_harm(std::span<const ReviewedHarm> harms, std::optional<HarmKind> of_kind = std::nullopt);
 
 /// The highest value of a figure among the clients, or null.
 const FigureValue* highest_value(std::span<const FigureValue> figures, Figure figure);
 
-/// The sum of a figure for one client, or for all.
+/// The sum of a figure for one client, or for all clients if `client` is empty.
 std::int64_t amount_of(std::span<const FigureValue> figures, Figure figure, std::string_view client = {});
 
 }  // namespace kafkasim::sim

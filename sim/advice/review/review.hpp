@@ -1,4 +1,5 @@
-// `review` as a function: it tries the faults on each design, and can then search for changes that meet the goals.
+// The command `review` as a function. It tries the faults on each design, which is one variant of the scenario, and can
+// then search for changes that meet the goals.
 #pragma once
 
 #include <functional>
@@ -14,7 +15,7 @@ namespace kafkasim::sim {
 struct ReviewChoice {
   std::optional<SeedRange> seeds{};  // the default is 1 to Design::seeds
   std::string fault{};               // run only this row and the one without a fault; empty means all
-  bool searches_fix = false;         // the review must then have one design
+  bool searches_fix = false;         // search for changes that meet the goals; the review must have one design
 };
 
 struct ReviewOutcome {
@@ -23,8 +24,9 @@ struct ReviewOutcome {
   std::optional<RunStopped> stop{};  // set if the host has stopped the work; the review then has the finished rows
 };
 
-/// `pending` comes from prepare_review(). `rows_are_known` gets the finished table before the search, which can take
-/// many times as long. Throws OutputError for an unknown fault, and for an own fault or goal that is invalid.
+/// `pending` comes from prepare_review(). `rows_are_known` is called with the finished table before the search for a
+/// fix, which can take many times as long. Throws OutputError for an unknown fault, and for an invalid fault or goal
+/// under the key `review`.
 ReviewOutcome run_review(Review pending, const ReviewChoice& choice, const JudgeHost& host,
                          const std::function<void(const Review&)>& rows_are_known = {});
 

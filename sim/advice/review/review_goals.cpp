@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <tuple>
 #include <utility>
 
 #include "sim/common/util/strings.hpp"
@@ -13,12 +12,26 @@
 namespace kafkasim::sim {
 namespace {
 
-// A condition without a fault's name applies wherever its metrics are judged.
+// Whether a condition that names no fault is checked under this fault.
 bool is_judged_under(const ReviewGoal& goal, const GoalCondition& condition, const ReviewFault& fault) {
-  if (fault.is_double) return goal.harm() || are_about_records(condition.metrics);
-  return fault.kind != ReviewFault::Kind::none || !need_recovery_time(condition.metrics);
+  // A row with two faults judges only the harm to records.
+  if (fault.is_double) return goal.harm().has_value() || are_about_records(condition.metrics);
+  // A run without a fault has no recovery time.
+  if (fault.kind == ReviewFault::Kind::none) return !need_recovery_time(condition.metrics);
+  return true;
 }
 
+std::vector<ReviewGoal> default_review_goals() {
+  using enum ReviewGoal::Kind;
+  const std::string recovery_label = "Recovery within " + std::to_string(kRecoveryGoal / 1s) + " s";
+  return {{.kind = missing, .name = "missing", .label = "No record is missing"},
+          {.kind = duplicates, .name = "duplicates", .label = "No record is duplicated"},
+          {.kind = order, .name = "order", .label = "No record is out of order"},
+          {.kind = recovery, .name = "recovery", .label = recovery_label}};
+}
+
+// Reads the entries of `review.goals`. The value of an entry is a condition, a list of conditions, or a map from the
+// name of a fault to such conditions. The value `null` removes a default goal.
 class GoalReader {
  public:
   GoalReader(std::span<const ReviewFault> faults, const Scenario& scenario, Diagnostics& diagnostics)
@@ -26,31 +39,66 @@ class GoalReader {
     for (const ReviewFault& fault : faults) fault_names_.push_back(fault.name);
   }
 
-  void read(const Node& node, const std::string& fault, ReviewGoal& goal) {
-    if (node.is_text() || node.find("any") != nullptr) {
-      goal.items.push_back({read_goal_condition(node), fault});
-      check(goal.items.back().condition);
-    } else if (!node.items.empty()) {
-      for (const Node& item : node.items) read(item, fault, goal);
-    } else if (node.fields.empty() || !fault.empty()) {
-      diagnostics_.error(node.place, "write a condition, such as recovery(billing) < 30s, or a list of conditions");
-    } else {
-      for (const Field& field : node.fields) read_for_fault(field, goal);
-    }
+  void read_entry(const Field& entry, std::vector<ReviewGoal>& goals) {
+    if (entry.value.kind == Node::Kind::nothing)
+      remove_goal(entry, goals);
+    else
+      add_or_replace_goal(entry, goals);
   }
 
  private:
-  void read_for_fault(const Field& field, ReviewGoal& goal) {
-    const std::string name = name_of_label(field.key);
-    if (std::ranges::contains(fault_names_, name)) return read(field.value, name, goal);
-    // A comma inside { } ends a condition, and YAML reads the rest as another key.
-    diagnostics_.error(field.place, field.value.kind == Node::Kind::nothing && field.key.contains(')')
-                                        ? "a comma inside { } ends the condition; put the condition in quotes"
-                                        : "there is no fault " + in_quotes(field.key) + hint(name, fault_names_));
+  void remove_goal(const Field& entry, std::vector<ReviewGoal>& goals) {
+    const auto removed = std::ranges::find(goals, entry.key, &ReviewGoal::name);
+    if (removed != goals.end())
+      goals.erase(removed);
+    else
+      diagnostics_.error(entry.place, in_quotes(entry.key) + " has no conditions, and is no default goal" +
+                                          hint(entry.key, {"missing", "duplicates", "order", "recovery"}));
   }
 
-  // A condition for one fault may name the entries of that fault, so only its own run can check it.
-  void check(const GoalCondition& condition) {
+  void add_or_replace_goal(const Field& entry, std::vector<ReviewGoal>& goals) {
+    ReviewGoal goal{.kind = ReviewGoal::Kind::conditions, .name = entry.key, .label = entry.key};
+    read_conditions(entry.value, /*fault=*/"", goal);
+    const auto replaced = std::ranges::find(goals, entry.key, &ReviewGoal::name);
+    if (replaced == goals.end()) {
+      goals.push_back(std::move(goal));
+    } else {
+      goal.label = goal.conditions_text();
+      *replaced = std::move(goal);
+    }
+  }
+
+  // `fault` is the name under which `node` stands. It is empty outside of a map of faults.
+  void read_conditions(const Node& node, const std::string& fault, ReviewGoal& goal) {
+    const bool is_condition = node.is_text() || node.find("any") != nullptr;
+    const bool is_map_of_faults = !node.fields.empty() && fault.empty();
+    if (is_condition) {
+      goal.items.push_back({.condition = read_goal_condition(node), .fault = fault});
+      report_errors_in(goal.items.back().condition);
+    } else if (!node.items.empty()) {
+      for (const Node& item : node.items) read_conditions(item, fault, goal);
+    } else if (is_map_of_faults) {
+      for (const Field& field : node.fields) read_conditions_of_fault(field, goal);
+    } else {
+      diagnostics_.error(node.place, "write a condition, such as recovery(billing) < 30s, or a list of conditions");
+    }
+  }
+
+  void read_conditions_of_fault(const Field& field, ReviewGoal& goal) {
+    const std::string name = name_of_label(field.key);
+    // A comma inside { } ends a condition, and YAML reads the rest as a key without a value.
+    const bool is_rest_of_condition = field.value.kind == Node::Kind::nothing && field.key.contains(')');
+    if (std::ranges::contains(fault_names_, name))
+      read_conditions(field.value, name, goal);
+    else if (is_rest_of_condition)
+      diagnostics_.error(field.place, "a comma inside { } ends the condition; put the condition in quotes");
+    else
+      diagnostics_.error(field.place, "there is no fault " + in_quotes(field.key) + hint(name, fault_names_));
+  }
+
+  // Checks a single line against the scenario. A time scope may name a timeline entry of a fault, which the scenario
+  // lacks. Such a line is checked later, when the run of that fault is loaded.
+  void report_errors_in(const GoalCondition& condition) {
     const Node& node = condition.item;
     if (!node.is_text() || condition.has_time_scope) return;
     Scenario judged = scenario_;
@@ -81,11 +129,14 @@ std::string ReviewGoal::conditions_text() const {
 std::vector<Node> ReviewGoal::conditions_under(const ReviewFault& fault) const {
   std::vector<Node> conditions;
   for (const Item& item : items) {
-    if (item.fault.empty() ? !is_judged_under(*this, item.condition, fault) : item.fault != fault.name) continue;
-    // A fault lasts as long as its steps, so a bound on the recovery applies to each step, as the default does. A goal
-    // that names a rolling restart is about the whole of it.
-    const bool is_about_whole = !item.fault.empty() && fault.has_steps();
-    conditions.push_back(is_about_whole ? item.condition.item : item.condition.item_for_each_step);
+    const bool names_fault = !item.fault.empty();
+    const bool is_checked = names_fault ? item.fault == fault.name : is_judged_under(*this, item.condition, fault);
+    if (!is_checked) continue;
+    // A fault can have several steps, such as the restarts of a rolling restart. A bound on the recovery applies to
+    // each step, as the default goal does. Only a condition that names the rolling restart bounds all its steps
+    // together.
+    const bool bounds_all_steps = names_fault && fault.has_steps();
+    conditions.push_back(bounds_all_steps ? item.condition.item : item.condition.item_for_each_step);
   }
   return conditions;
 }
@@ -93,78 +144,40 @@ std::vector<Node> ReviewGoal::conditions_under(const ReviewFault& fault) const {
 std::optional<HarmKind> ReviewGoal::harm() const {
   if (name == "missing") return HarmKind::missing;
   if (name == "duplicates") return HarmKind::duplicates;
-  return name == "order" ? std::optional{HarmKind::order} : std::nullopt;
+  if (name == "order") return HarmKind::order;
+  return std::nullopt;
 }
 
 bool ReviewGoal::applies_to(const ReviewFault& fault) const {
   if (kind == Kind::own_expectations) return fault.kind == ReviewFault::Kind::own_timeline;
   if (kind == Kind::conditions) return !conditions_under(fault).empty();
-  return kind != Kind::recovery || !fault.is_double;
+  if (kind == Kind::recovery) return !fault.is_double;  // a row with two faults has no time limit
+  return true;
 }
 
 std::vector<ReviewGoal> review_goals(const Node* own, std::span<const ReviewFault> faults, const Scenario& scenario,
                                      Diagnostics& diagnostics) {
-  using enum ReviewGoal::Kind;
-  std::vector<ReviewGoal> goals{{missing, "missing", "No record is missing"},
-                                {duplicates, "duplicates", "No record is duplicated"},
-                                {order, "order", "No record is out of order"},
-                                {recovery, "recovery", "Recovery within " + std::to_string(kRecoveryGoal / 1s) + " s"}};
-  if (own != nullptr && !own->is_map())
-    diagnostics.error(own->place,
-                      "'goals' is a map from a label to conditions, such as { recovery: recovery(billing) < 30s }");
-  GoalReader reader{faults, scenario, diagnostics};
-  for (const Field& field : own == nullptr ? std::vector<Field>{} : own->fields) {
-    const auto known = std::ranges::find_if(goals, [&](const auto& other) { return other.name == field.key; });
-    if (field.value.kind == Node::Kind::nothing && known != goals.end()) {
-      goals.erase(known);
-    } else if (field.value.kind == Node::Kind::nothing) {
-      diagnostics.error(field.place, in_quotes(field.key) + " has no conditions, and is no default goal" +
-                                         hint(field.key, {"missing", "duplicates", "order", "recovery"}));
-    } else {
-      ReviewGoal goal{conditions, field.key, field.key};
-      reader.read(field.value, "", goal);
-      if (known != goals.end()) goal.label = goal.conditions_text();  // it replaces a default goal
-      (known != goals.end() ? *known : goals.emplace_back()) = std::move(goal);
-    }
+  std::vector<ReviewGoal> goals = default_review_goals();
+  if (own != nullptr) {
+    if (!own->is_map())
+      diagnostics.error(own->place,
+                        "'goals' is a map from a label to conditions, such as { recovery: recovery(billing) < 30s }");
+    GoalReader reader{faults, scenario, diagnostics};
+    for (const Field& entry : own->fields) reader.read_entry(entry, goals);
   }
-  goals.push_back({own_expectations, "expect", "The scenario's expectations hold"});
+  goals.push_back(
+      {.kind = ReviewGoal::Kind::own_expectations, .name = "expect", .label = "The scenario's expectations hold"});
   return goals;
 }
 
 const FigureValue* judged_figure(const ReviewGoal& goal, std::span<const FigureValue> figures,
                                  std::span<const ReviewedHarm> harms) {
-  if (goal.kind < ReviewGoal::Kind::recovery) {
+  using enum ReviewGoal::Kind;
+  if (goal.kind == missing || goal.kind == duplicates || goal.kind == order) {
     const ReviewedHarm* worst = worst_harm(harms, goal.harm());
     return worst == nullptr ? nullptr : &worst->value;
   }
   return goal.is_about_recovery() ? highest_value(figures, Figure::step_recovery) : nullptr;
-}
-
-void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, std::span<ReviewedHarm> harms,
-                   FaultRun& run) {
-  // A run whose timeline disturbed nothing has no recovery time to judge.
-  if (highest_value(run.figures, Figure::recovery) == nullptr)
-    std::erase_if(run.failures, [&](const FailedCondition& failure) {
-      return goals[failure.goal].kind == ReviewGoal::Kind::conditions &&
-             need_recovery_time(metrics_of(failure.parsed.get()));
-    });
-  for (std::size_t i = 0; i < goals.size(); ++i) {
-    const FigureValue* excess = judged_figure(goals[i], run.figures, harms);
-    if (excess != nullptr && goals[i].kind == ReviewGoal::Kind::recovery && Duration{excess->amount} <= kRecoveryGoal)
-      continue;
-    // A failure states the figure of the table.
-    if (excess != nullptr && excess->figure == Figure::step_recovery)
-      excess = highest_value(run.figures, Figure::recovery);
-    if (excess == nullptr || goals[i].kind == ReviewGoal::Kind::conditions) continue;
-    // A double fault has no time limit, but its records must not wait forever.
-    if (goals[i].applies_to(fault) || (goals[i].kind == ReviewGoal::Kind::recovery && excess->amount == kNotRecovered))
-      run.failures.push_back({i, figure_call(excess->figure, excess->client), figure_message(*excess).sentence(), ""});
-  }
-  for (ReviewedHarm& harm : harms)
-    harm.is_accepted =
-        harm.kind != HarmKind::repeated_work && std::ranges::none_of(run.failures, [&](const FailedCondition& failure) {
-          return goals[failure.goal].harm() == harm.kind;
-        });
 }
 
 }  // namespace kafkasim::sim

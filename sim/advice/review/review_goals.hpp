@@ -19,38 +19,46 @@ namespace kafkasim::sim {
 inline constexpr Duration kRecoveryGoal = 60s;
 
 struct ReviewGoal {
-  /// The first four are the default goals, which are judged by the figures of a run.
-  enum class Kind : std::uint8_t { missing, duplicates, order, recovery, conditions, own_expectations };
+  enum class Kind : std::uint8_t {
+    // The default goals, which are judged by the figures of a run:
+    missing,
+    duplicates,
+    order,
+    recovery,
+    // The goals that the user has written:
+    conditions,        // an entry of `review.goals`; with the name of a default goal, it replaces that goal
+    own_expectations,  // the scenario's `expect`, and the checks inside timelines
+  };
   struct Item {
     GoalCondition condition;
-    std::string fault;  // empty if the goal does not name one
+    std::string
+        fault;  // the name of the only fault under which the condition is checked; empty if it has no such limit
   };
 
   Kind kind = Kind::conditions;
-  std::string name, label;
-  std::vector<Item> items{};
+  std::string name;           // the key under `review.goals`
+  std::string label;          // the text in the table
+  std::vector<Item> items{};  // only for Kind::conditions
 
   /// All items in one line, each with the fault that it is limited to.
   std::string conditions_text() const;
-  /// The items that are checked under this fault.
+  /// The conditions that are checked under this fault, as items of `expect`.
   std::vector<Node> conditions_under(const ReviewFault& fault) const;
   bool applies_to(const ReviewFault& fault) const;
+  /// Whether this is the default goal `recovery`, or the goal that replaces it.
   bool is_about_recovery() const { return name == "recovery"; }
-  /// The harm that this default goal rules out, or the one that it replaces.
+  /// The harm that the default goal with this name rules out. A goal that replaces a default goal has the same harm.
   std::optional<HarmKind> harm() const;
 };
 
-/// `own` is the value of `review.goals`, or null. The last goal has the scenario's `expect` and the checks inside
-/// timelines.
+/// The default goals, with the changes and additions of `own`, which is the value of `review.goals` or null. The last
+/// goal is always that of Kind::own_expectations.
 std::vector<ReviewGoal> review_goals(const Node* own, std::span<const ReviewFault> faults, const Scenario& scenario,
                                      Diagnostics& diagnostics);
 
-/// The worst value of a run that the goal is about. It is null if there is none, or if only conditions say what it is.
+/// The worst value of the figure that the goal is about: a harm to records, or the recovery time after one step of a
+/// fault. Returns null if the run has no such value, and for a goal with conditions unless it replaces `recovery`.
 const FigureValue* judged_figure(const ReviewGoal& goal, std::span<const FigureValue> figures,
                                  std::span<const ReviewedHarm> harms);
-
-/// Completes the failures of the run with those of the default goals, and marks the harms that the goals accept.
-void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, std::span<ReviewedHarm> harms,
-                   FaultRun& run);
 
 }  // namespace kafkasim::sim

@@ -17,15 +17,40 @@ namespace {
 
 DesignReview& reviewed_in(const WantedRun& wanted) { return wanted.review->designs[wanted.design]; }
 
-// The baselines from the first seed of the run's cycle to its own. They must exist.
-std::span<Baseline> cycle_until(const WantedRun& wanted) {
-  DesignReview& reviewed = reviewed_in(wanted);
-  const std::uint64_t length = reviewed.design.cycle, index = wanted.id.seed - 1;
-  return std::span{reviewed.baselines.at(index / length)}.first(static_cast<std::size_t>(index % length) + 1);
+// The seeds form cycles of Design::cycle seeds. With cycles of 3, seed 5 has the index 1 in the cycle with the
+// number 1.
+struct CyclePosition {
+  std::uint64_t number = 0;
+  std::size_t index = 0;
+};
+
+CyclePosition cycle_position_of(const WantedRun& wanted) {
+  const std::uint64_t length = reviewed_in(wanted).design.cycle;
+  const std::uint64_t earlier_seeds = wanted.id.seed - 1;
+  return {.number = earlier_seeds / length, .index = static_cast<std::size_t>(earlier_seeds % length)};
 }
 
+// The baselines from the first seed of the run's cycle to the run's own seed. DesignReview::baselines must have the
+// cycle.
+std::span<Baseline> baselines_up_to(const WantedRun& wanted) {
+  const CyclePosition position = cycle_position_of(wanted);
+  return std::span{reviewed_in(wanted).baselines.at(position.number)}.first(position.index + 1);
+}
+
+Baseline& baseline_of_seed(const WantedRun& wanted) { return baselines_up_to(wanted).back(); }
+
 RowRequest request_of(const WantedRun& wanted) {
-  return {wanted.review->source, reviewed_in(wanted).design, wanted.id.fault, wanted.id.seed, wanted.review->is_trial};
+  return {.source = wanted.review->source,
+          .design = reviewed_in(wanted).design,
+          .fault = wanted.id.fault,
+          .seed = wanted.id.seed,
+          .is_trial = wanted.review->is_trial};
+}
+
+// Adds empty baselines for the run's cycle, so that parallel runs can store theirs without changing a container.
+void reserve_cycle(const WantedRun& wanted) {
+  DesignReview& reviewed = reviewed_in(wanted);
+  reviewed.baselines[cycle_position_of(wanted).number].resize(static_cast<std::size_t>(reviewed.design.cycle));
 }
 
 // The target of a run depends on the earlier seeds of its cycle, so their baselines are needed too.
@@ -33,18 +58,42 @@ void run_baselines(const std::vector<WantedRun>& wanted, const JudgeHost& host) 
   std::vector<WantedRun> missing;
   std::set<const Baseline*> planned;
   for (const WantedRun& run : wanted) {
-    DesignReview& reviewed = reviewed_in(run);
-    const std::uint64_t length = reviewed.design.cycle, cycle = (run.id.seed - 1) / length;
-    reviewed.baselines[cycle].resize(static_cast<std::size_t>(length));
-    std::uint64_t seed = cycle * length + 1;
-    for (const Baseline& baseline : cycle_until(run)) {
-      if (!baseline.run.outcome.is_finished && planned.insert(&baseline).second)
-        missing.push_back({run.review, run.design, {kRowWithoutFault, seed}});
-      ++seed;
+    reserve_cycle(run);
+    const std::size_t last_index = cycle_position_of(run).index;
+    const std::uint64_t first_seed = run.id.seed - last_index;
+    for (std::size_t index = 0; index <= last_index; ++index) {
+      const WantedRun without_fault{
+          .review = run.review, .design = run.design, .id = {.fault = kRowWithoutFault, .seed = first_seed + index}};
+      const Baseline& baseline = baseline_of_seed(without_fault);
+      if (baseline.run.outcome.is_finished || planned.contains(&baseline)) continue;
+      planned.insert(&baseline);
+      missing.push_back(without_fault);
     }
   }
   host.for_each(missing.size(),
-                [&](std::size_t i) { cycle_until(missing[i]).back() = run_baseline(request_of(missing[i]), host); });
+                [&](std::size_t i) { baseline_of_seed(missing[i]) = run_baseline(request_of(missing[i]), host); });
+}
+
+SeedRange seeds_or_default(std::optional<SeedRange> seeds, const Design& design) {
+  return seeds.value_or(SeedRange{1, design.seeds});
+}
+
+// The runs have the order of the table's rows, so that an interrupted review has whole rows.
+std::vector<WantedRun> runs_of_rows(Review& review, std::optional<SeedRange> seeds, const std::string& only_fault) {
+  std::vector<WantedRun> wanted;
+  for (std::size_t i = 0; i < review.designs.size(); ++i) {
+    const Design& design = review.designs[i].design;
+    const auto [first, last] = seeds_or_default(seeds, design);
+    INVARIANT(first > 0 && first <= last, "the seeds of a review are a range of positive numbers");
+    for (std::size_t fault = 0; fault < design.faults.size(); ++fault) {
+      const bool is_selected = only_fault.empty() || design.faults[fault].name == only_fault;
+      if (!is_selected && fault != kRowWithoutFault) continue;
+      for (std::uint64_t offset = 0; offset <= last - first; ++offset)
+        wanted.push_back({.review = &review, .design = i, .id = {.fault = fault, .seed = first + offset}});
+    }
+  }
+  stable_order(wanted, [](const WantedRun& a, const WantedRun& b) { return a.id.fault < b.id.fault; });
+  return wanted;
 }
 
 }  // namespace
@@ -62,10 +111,13 @@ std::optional<Review> prepare_review(ReviewSource source, Diagnostics& diagnosti
 }
 
 void check_own_faults(const Review& review) {
-  for (const DesignReview& reviewed : review.designs)
-    for (std::size_t fault = 0; fault < reviewed.design.faults.size(); ++fault)
-      if (reviewed.design.faults[fault].kind == ReviewFault::Kind::own)
-        load_plan({review.source, reviewed.design, fault}, plan_draft(reviewed.design, reviewed.design.faults[fault]));
+  for (const DesignReview& reviewed : review.designs) {
+    const Design& design = reviewed.design;
+    for (std::size_t fault = 0; fault < design.faults.size(); ++fault) {
+      if (design.faults[fault].kind != ReviewFault::Kind::own) continue;
+      load_plan({.source = review.source, .design = design, .fault = fault}, plan_draft(design, design.faults[fault]));
+    }
+  }
 }
 
 void run_wanted(const std::vector<WantedRun>& wanted, const JudgeHost& host) {
@@ -73,15 +125,17 @@ void run_wanted(const std::vector<WantedRun>& wanted, const JudgeHost& host) {
   std::vector<WantedRun> missing;
   for (const WantedRun& run : wanted) {
     DesignReview& reviewed = reviewed_in(run);
-    if (!reviewed.runs.try_emplace(run.id).second) continue;
+    if (reviewed.runs.contains(run.id)) continue;
+    // The entry is added now, so that the parallel runs do not change the map.
+    ReviewedRun& entry = reviewed.runs[run.id];
     if (run.id.has_fault())
       missing.push_back(run);
     else
-      reviewed.runs[run.id] = judge_baseline(reviewed.design, cycle_until(run).back());
+      entry = judge_baseline(reviewed.design, baseline_of_seed(run));
   }
   host.for_each(missing.size(), [&](std::size_t i) {
     const WantedRun& run = missing[i];
-    reviewed_in(run).runs.at(run.id) = run_with_fault(request_of(run), cycle_until(run), host);
+    reviewed_in(run).runs.at(run.id) = run_with_fault(request_of(run), baselines_up_to(run), host);
   });
 }
 
@@ -94,32 +148,21 @@ Scenario scenario_of_run(const WantedRun& run) {
 FaultPlan plan_of_run(const WantedRun& wanted) {
   const DesignReview& reviewed = reviewed_in(wanted);
   if (const auto run = reviewed.runs.find(wanted.id); run != reviewed.runs.end()) return run->second.plan;
-  return plan_without_trials(request_of(wanted), cycle_until(wanted));
+  return plan_from_baselines(request_of(wanted), baselines_up_to(wanted));
 }
 
-// The runs have the order of the table, so that an interrupted review has whole rows.
-void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string& only, const JudgeHost& host) {
-  const auto seeds_of = [&](const Design& design) { return seeds.value_or(SeedRange{1, design.seeds}); };
-  std::vector<WantedRun> wanted;
-  for (std::size_t i = 0; i < review.designs.size(); ++i) {
-    const Design& design = review.designs[i].design;
-    const auto [first, last] = seeds_of(design);
-    INVARIANT(first > 0 && first <= last, "the seeds of a review are a range of positive numbers");
-    for (std::size_t fault = 0; fault < design.faults.size(); ++fault)
-      if (fault == kRowWithoutFault || only.empty() || design.faults[fault].name == only)
-        for (std::uint64_t run = 0; run <= last - first; ++run) wanted.push_back({&review, i, {fault, first + run}});
-  }
-  stable_order(wanted, [](const WantedRun& a, const WantedRun& b) { return a.id.fault < b.id.fault; });
-  const auto fill = [&] {
-    for (DesignReview& reviewed : review.designs) reviewed.fill_rows(seeds_of(reviewed.design));
+void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string& only_fault, const JudgeHost& host) {
+  const std::vector<WantedRun> wanted = runs_of_rows(review, seeds, only_fault);
+  const auto fill_table = [&] {
+    for (DesignReview& reviewed : review.designs) reviewed.fill_rows(seeds_or_default(seeds, reviewed.design));
   };
   try {
     run_wanted(wanted, host);
   } catch (...) {
-    fill();
+    fill_table();
     throw;
   }
-  fill();
+  fill_table();
 }
 
 std::string known_fault_name(const Review& review, const std::string& given) {

@@ -1,4 +1,5 @@
-// Adds runs to the table of a review.
+// Adds runs to the table of a review. A row of the table is one design under one fault, with a run for each seed. A run
+// with a fault is planned from baselines, which are the runs without a fault.
 #pragma once
 
 #include <cstddef>
@@ -14,28 +15,31 @@ namespace kafkasim::sim {
 /// the scenario has no traffic.
 std::optional<Review> prepare_review(ReviewSource source, Diagnostics& diagnostics);
 
-/// Loads each own fault without a run. Throws OutputError for an invalid one.
+/// Loads each fault under `review.faults`, without running it. Throws OutputError for an invalid one.
 void check_own_faults(const Review& review);
 
+/// Identifies a run in a review, whether it has been run or not.
 struct WantedRun {
   Review* review = nullptr;
-  std::size_t design = 0;
+  std::size_t design = 0;  // in Review::designs
   RunId id;
 };
-/// Adds the missing ones to DesignReview::runs, side by side. It first runs the baselines that they need.
+/// Runs the wanted runs that DesignReview::runs lacks, in parallel, and adds them. The baselines that they need run
+/// first.
 void run_wanted(const std::vector<WantedRun>& wanted, const JudgeHost& host);
 
-/// The scenario of a run that was run.
+/// The scenario of a finished run, with its fault and its seed.
 Scenario scenario_of_run(const WantedRun& run);
 
-/// The plan of a run whose baselines exist. If trials decide its plan, the run itself must exist.
+/// The plan of a run whose baselines exist. If the fault runs several plans and keeps one, the run itself must exist.
 FaultPlan plan_of_run(const WantedRun& wanted);
 
-/// Runs the row with the name `only` and the one without a fault, or all rows if it is empty. The default seeds are 1
-/// to Design::seeds. If the host throws, the review keeps the finished rows.
-void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string& only, const JudgeHost& host);
+/// Runs the row of `only_fault` and the row without a fault. If `only_fault` is empty, all rows run. The default seeds
+/// are 1 to Design::seeds. If the host throws, the review keeps the finished rows.
+void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string& only_fault, const JudgeHost& host);
 
-/// The name of a fault of any design. It also accepts the label of an own fault. Throws OutputError for other texts.
+/// The name of the fault that `given` means: the name of a fault of any design, or the label of a fault under
+/// `review.faults`. Throws OutputError for other texts.
 std::string known_fault_name(const Review& review, const std::string& given);
 
 }  // namespace kafkasim::sim

@@ -16,6 +16,41 @@ std::int64_t judged_amount(const ReviewGoal& goal, const ReviewedRun& run) {
   return value == nullptr ? 0 : value->amount;
 }
 
+// The runs of the row, beginning with the one that has the highest value of the goal's figure.
+std::vector<const ReviewedRun*> runs_by_judged_amount(const ReviewGoal& goal, const ReviewRow& row) {
+  std::vector<const ReviewedRun*> sorted;
+  sorted.reserve(row.runs.size());
+  for (const ReviewedRun& run : row.runs) sorted.push_back(&run);
+  stable_order(sorted, [&](const ReviewedRun* a, const ReviewedRun* b) {
+    return judged_amount(goal, *a) > judged_amount(goal, *b);
+  });
+  return sorted;
+}
+
+// The topics that the fault should affect, and that it has affected in none of the runs.
+std::set<std::string> unaffected_topics(const std::vector<ReviewedRun>& runs) {
+  std::set<std::string> topics;
+  for (const ReviewedRun& run : runs) topics.insert_range(run.plan.topics);
+  for (const ReviewedRun& run : runs)
+    for (const std::string& topic : run.plan.affected_topics) topics.erase(topic);
+  return topics;
+}
+
+// A row that is not applicable, or that lacks the run of a seed, has no runs.
+ReviewRow row_from_runs(const std::map<RunId, ReviewedRun>& runs, std::size_t fault, SeedRange seeds) {
+  const auto [first_seed, last_seed] = seeds;
+  const auto begin = runs.lower_bound({.fault = fault, .seed = first_seed});
+  const auto end = runs.upper_bound({.fault = fault, .seed = last_seed});
+  ReviewRow row;
+  for (const auto& [id, run] : std::ranges::subrange(begin, end)) {
+    if (!run.plan.not_applicable.empty()) return {.not_applicable = run.plan.not_applicable};
+    row.runs.push_back(run);
+  }
+  const bool has_all_seeds = row.runs.size() > last_seed - first_seed;
+  if (!has_all_seeds) row.runs.clear();
+  return row;
+}
+
 RowVerdict combined_verdict(const std::vector<RowVerdict>& verdicts) {
   for (const RowVerdict verdict : {RowVerdict::failed, RowVerdict::pending, RowVerdict::not_tested})
     if (std::ranges::contains(verdicts, verdict)) return verdict;
@@ -26,32 +61,28 @@ RowVerdict combined_verdict(const std::vector<RowVerdict>& verdicts) {
 
 RowVerdict ReviewRow::verdict() const {
   if (!not_applicable.empty()) return RowVerdict::not_applicable;
-  RowVerdict verdict = runs.empty() ? RowVerdict::pending : RowVerdict::passed;
-  for (const ReviewedRun& run : runs) {
-    if (!run.outcome.is_finished) return RowVerdict::pending;
-    if (!run.outcome.failures.empty()) verdict = RowVerdict::failed;
-  }
-  return verdict == RowVerdict::passed && !untested().empty() ? RowVerdict::not_tested : verdict;
+  const auto is_unfinished = [](const ReviewedRun& run) { return !run.outcome.is_finished; };
+  if (runs.empty() || std::ranges::any_of(runs, is_unfinished)) return RowVerdict::pending;
+  if (std::ranges::any_of(runs, &ReviewedRun::fails_any_goal)) return RowVerdict::failed;
+  return untested().empty() ? RowVerdict::passed : RowVerdict::not_tested;
 }
 
 std::string ReviewRow::untested() const {
-  std::set<std::string> spared;
-  for (const ReviewedRun& run : runs) {
-    if (!run.plan.untested.empty()) return run.plan.untested;
-    spared.insert_range(run.plan.topics);
-  }
   for (const ReviewedRun& run : runs)
-    for (const std::string& topic : run.plan.affected_topics) spared.erase(topic);
-  if (spared.empty()) return "";
-  return fmt::format("no fault has affected {}; try --seeds {}", topics_phrase({std::from_range, spared}),
-                     std::max<std::size_t>(runs.back().outcome.seed, runs.size() + spared.size()));
+    if (!run.plan.untested.empty()) return run.plan.untested;
+  const std::set<std::string> topics = unaffected_topics(runs);
+  if (topics.empty()) return "";
+  // Each seed has another target, so the advice is one more seed for each of these topics.
+  const std::size_t advised_seeds = std::max<std::size_t>(runs.back().outcome.seed, runs.size() + topics.size());
+  return fmt::format("no fault has affected {}; try --seeds {}", topics_phrase({std::from_range, topics}),
+                     advised_seeds);
 }
 
-// An assumption of a run that passes says nothing about a row that fails.
+// Only a run with the same result as the row counts. The assumption of a passed run says nothing about a failed row.
 std::string ReviewRow::assumption() const {
-  const bool fails = verdict() == RowVerdict::failed;
+  const bool row_fails = verdict() == RowVerdict::failed;
   for (const ReviewedRun& run : runs)
-    if (!run.plan.assumption.empty() && fails == !run.outcome.failures.empty()) return run.plan.assumption;
+    if (!run.plan.assumption.empty() && run.fails_any_goal() == row_fails) return run.plan.assumption;
   return "";
 }
 
@@ -63,39 +94,31 @@ const ReviewedRun* ReviewRow::worst_run() const {
 }
 
 void DesignReview::fill_rows(SeedRange seeds) {
-  for (std::size_t fault = 0; fault < rows.size(); ++fault) {
-    ReviewRow& row = rows[fault] = {};
-    for (auto run = runs.lower_bound({fault, seeds.first}); run != runs.upper_bound({fault, seeds.second}); ++run) {
-      row.runs.push_back(run->second);
-      if (row.not_applicable.empty()) row.not_applicable = run->second.plan.not_applicable;
-    }
-    if (!row.not_applicable.empty() || row.runs.size() <= seeds.second - seeds.first) row.runs.clear();
-  }
+  for (std::size_t fault = 0; fault < rows.size(); ++fault) rows[fault] = row_from_runs(runs, fault, seeds);
 }
 
 GoalRow DesignReview::goal_row(std::size_t goal) const {
-  GoalRow row{design.goals[goal].label, std::vector<GoalCell>(rows.size())};
+  const ReviewGoal& judged = design.goals[goal];
+  GoalRow result{.label = judged.label, .cells = std::vector<GoalCell>(rows.size())};
   for (std::size_t fault = 0; fault < rows.size(); ++fault) {
-    if (rows[fault].verdict() < RowVerdict::passed) continue;
-    GoalCell& cell = row.cells[fault];
-    cell.is_checked = design.goals[goal].applies_to(design.faults[fault]) && rows[fault].untested().empty();
-    // The cell has the value of the first failed run that it gets.
-    std::vector<const ReviewedRun*> sorted;
-    for (const ReviewedRun& run : rows[fault].runs) sorted.push_back(&run);
-    stable_order(sorted, [&](const ReviewedRun* a, const ReviewedRun* b) {
-      return judged_amount(design.goals[goal], *a) > judged_amount(design.goals[goal], *b);
-    });
-    for (const ReviewedRun* run : sorted) cell.add(run->outcome, goal);
-    cell.is_checked = cell.is_checked || cell.failed_seeds > 0;
+    const ReviewRow& row = rows[fault];
+    const RowVerdict row_verdict = row.verdict();
+    if (row_verdict == RowVerdict::pending || row_verdict == RowVerdict::not_applicable) continue;
+    GoalCell& cell = result.cells[fault];
+    // A cell shows the value of the first failed run that is added, so the worst run comes first.
+    for (const ReviewedRun* run : runs_by_judged_amount(judged, row)) cell.add(run->outcome, goal);
+    const bool is_fully_tested = judged.applies_to(design.faults[fault]) && row.untested().empty();
+    cell.is_checked = is_fully_tested || cell.failed_seeds > 0;
   }
-  return row;
+  return result;
 }
 
 bool DesignReview::is_unchecked(std::size_t goal) const {
+  const ReviewGoal& judged = design.goals[goal];
+  if (judged.kind == ReviewGoal::Kind::own_expectations) return false;
   for (std::size_t fault = 0; fault < rows.size(); ++fault)
-    if (design.goals[goal].applies_to(design.faults[fault]) && rows[fault].verdict() != RowVerdict::not_applicable)
-      return false;
-  return design.goals[goal].kind != ReviewGoal::Kind::own_expectations;
+    if (judged.applies_to(design.faults[fault]) && rows[fault].verdict() != RowVerdict::not_applicable) return false;
+  return true;
 }
 
 RowVerdict DesignReview::verdict() const {

@@ -26,45 +26,54 @@ struct RunId {
 /// The first and the last seed.
 using SeedRange = std::pair<std::uint64_t, std::uint64_t>;
 
-enum class RowVerdict : std::uint8_t { pending, not_applicable, passed, not_tested, failed };
+enum class RowVerdict : std::uint8_t {
+  pending,         // a run is missing or unfinished
+  not_applicable,  // the design cannot have the fault
+  passed,
+  not_tested,  // no goal fails, but the runs have not tested all that they should
+  failed,
+};
 
 /// One design under one fault.
 struct ReviewRow {
-  std::string not_applicable{};     // the reason
+  std::string not_applicable{};     // the reason, if the design cannot have the fault
   std::vector<ReviewedRun> runs{};  // one for each seed
 
   RowVerdict verdict() const;
-  /// The first reason of a run, or the topics that no run has affected, or "".
+  /// Why the row is not fully tested: the first reason that a run gives, or else the topics that no run has affected.
+  /// It is empty if the row is fully tested.
   std::string untested() const;
-  /// What decides the verdict although the design leaves it open, or "".
+  /// Sentences about what the verdict depends on although the design does not specify it. It may be empty.
   std::string assumption() const;
-  /// It is null if none was run.
+  /// Returns null if no run was simulated.
   const ReviewedRun* worst_run() const;
 };
 
 struct DesignReview {
   Design design;
-  std::vector<ReviewRow> rows{};                               // one for each of design.faults
-  std::map<RunId, ReviewedRun> runs{};                         // all that were wanted so far
-  std::map<std::uint64_t, std::vector<Baseline>> baselines{};  // of each cycle, by its number from 0
+  std::vector<ReviewRow> rows{};        // one for each of design.faults
+  std::map<RunId, ReviewedRun> runs{};  // all runs that were requested so far
+  /// The runs without a fault. The seeds form cycles of Design::cycle seeds, and the key is the cycle's number from 0.
+  std::map<std::uint64_t, std::vector<Baseline>> baselines{};
 
-  /// Makes the rows from the runs with these seeds. A row that lacks one of them is pending.
+  /// Makes the rows from the runs with these seeds. A row that lacks the run of a seed is pending.
   void fill_rows(SeedRange seeds);
   /// The verdict on a goal under each fault.
   GoalRow goal_row(std::size_t goal) const;
-  /// Whether no row can check the goal. That of the expectations needs none but the scenario's own run.
+  /// Whether no row can check the goal. It is false for the goal that has the scenario's own expectations.
   bool is_unchecked(std::size_t goal) const;
-  /// A failed row decides, then a pending one, and then a row or a goal that is not tested.
+  /// The first of these that applies: `failed` if a row fails, `pending` if a row is pending, `not_tested` if a row is
+  /// not tested or a goal is unchecked, and `passed`.
   RowVerdict verdict() const;
 };
 
 struct Review {
   ReviewSource source;
   std::vector<DesignReview> designs{};
-  /// The user has not written this design. If it cannot run, its rows are not tested, and nothing is thrown.
+  /// The search for a fix has proposed the design. If it cannot run, its rows are not tested, and nothing is thrown.
   bool is_trial = false;
 
-  /// As DesignReview::verdict(), for all designs.
+  /// Combines the verdicts of the designs in the same order as DesignReview::verdict().
   RowVerdict verdict() const;
 };
 

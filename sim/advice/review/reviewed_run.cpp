@@ -1,12 +1,36 @@
 #include "sim/advice/review/reviewed_run.hpp"
 
 #include <algorithm>
+#include <compare>
 #include <cstdint>
-#include <tuple>
 
 #include "sim/run/figures/figure_comparison.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+// The members are compared in this order, and the lower rank is the worse run. The amounts are therefore negated.
+struct ReviewedRunRank {
+  std::size_t first_failed_goal = 0;
+  HarmKind harm_kind = HarmKind::repeated_work;  // repeated work ranks like no harm
+  std::int64_t negated_harm_amount = 0;
+  std::int64_t negated_recovery_time = 0;
+
+  friend auto operator<=>(const ReviewedRunRank&, const ReviewedRunRank&) = default;
+};
+
+ReviewedRunRank rank_of_reviewed_run(const ReviewedRun& run) {
+  ReviewedRunRank rank{.first_failed_goal = run.first_failed_goal()};
+  if (const ReviewedHarm* harm = worst_harm(run.harms); harm != nullptr && harm->kind != HarmKind::repeated_work) {
+    rank.harm_kind = harm->kind;
+    rank.negated_harm_amount = -harm->value.amount;
+  }
+  if (const FigureValue* recovery = highest_value(run.outcome.figures, Figure::recovery))
+    rank.negated_recovery_time = -recovery->amount;
+  return rank;
+}
+
+}  // namespace
 
 std::size_t ReviewedRun::first_failed_goal() const {
   std::size_t first = SIZE_MAX;
@@ -27,14 +51,9 @@ void ReviewedRun::note_assumption(const std::string& sentence) {
 }
 
 bool is_worse_run(const ReviewedRun& run, const ReviewedRun& other) {
-  const auto rank = [](const ReviewedRun& ranked) {
-    const ReviewedHarm* harm = worst_harm(ranked.harms);
-    const bool is_serious = harm != nullptr && harm->kind != HarmKind::repeated_work;
-    const FigureValue* recovery = highest_value(ranked.outcome.figures, Figure::recovery);
-    return std::tuple{ranked.first_failed_goal(), is_serious ? harm->kind : HarmKind::repeated_work,
-                      is_serious ? -harm->value.amount : 0, recovery == nullptr ? 0 : -recovery->amount};
-  };
-  if (rank(run) != rank(other)) return rank(run) < rank(other);
+  const ReviewedRunRank rank = rank_of_reviewed_run(run);
+  const ReviewedRunRank other_rank = rank_of_reviewed_run(other);
+  if (rank != other_rank) return rank < other_rank;
   return compare_figures(other.outcome.figures, run.outcome.figures).trend == Trend::worse;
 }
 

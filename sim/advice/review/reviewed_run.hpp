@@ -12,17 +12,24 @@
 
 namespace kafkasim::sim {
 
+/// How one run injects its fault, and what the run can show.
 struct FaultPlan {
-  std::vector<Change> changes{};            // of the design; empty if there is nothing to run
-  std::string timeline{};                   // as YAML in one line
-  std::vector<std::size_t> goal_of_line{};  // for the run's `expect`
-  std::string not_applicable{};             // the reason, if the design cannot have this fault
-  std::string untested{};                   // the reason, if the fault cannot reach all that it should
-  std::string assumption{};                 // sentences about what the design leaves open
-  std::set<std::string> topics{};           // those that the runs of the row must affect
-  std::set<std::string> affected_topics{};  // those that this run affects
+  // The scenario of the run:
+  std::vector<Change> changes{};            // applied to the design; empty if there is nothing to run
+  std::string timeline{};                   // the entries of the fault, as YAML in one line
+  std::vector<std::size_t> goal_of_line{};  // for each line of the run's `expect`, the index of its goal
+
+  // Notes for the report, each of which may be empty:
+  std::string not_applicable{};  // the reason why the design cannot have this fault
+  std::string untested{};        // the reason why the run does not test all that it should
+  std::string assumption{};      // sentences about what the result depends on although the design does not specify it
+
+  // The topics that the fault reaches:
+  std::set<std::string> topics{};           // the runs of the row must together affect these
+  std::set<std::string> affected_topics{};  // this run affects these
 };
 
+/// A warning about a condition of a goal.
 struct GoalWarning {
   std::size_t goal = 0;
   RunWarning warning;
@@ -30,20 +37,23 @@ struct GoalWarning {
 
 struct ReviewedRun {
   FaultRun outcome;
-  FaultPlan plan{};  // with what the run has added to `untested` and `assumption`
-  bool was_run = false;
-  std::vector<ReviewedHarm> harms{};  // those of harms_to_records() that the fault adds
+  FaultPlan plan{};                   // with what the run has added to `untested` and `assumption`
+  bool was_run = false;               // false if the plan has no changes, or if its scenario cannot run
+  std::vector<ReviewedHarm> harms{};  // the harms to records that the fault adds to the run without a fault
   std::vector<GoalWarning> goal_warnings{};
 
   /// The index of the first goal that fails, or SIZE_MAX.
   std::size_t first_failed_goal() const;
   bool fails(std::size_t goal) const;
-  /// Keeps the first reason.
+  bool fails_any_goal() const { return !outcome.failures.empty(); }
+  /// Sets `plan.untested`, unless it has a reason already.
   void note_untested(const std::string& reason);
+  /// Appends the sentence to `plan.assumption`.
   void note_assumption(const std::string& sentence);
 };
 
-/// The failed goals decide, then the harm to records, then the recovery, and then all other figures.
+/// Whether `run` is worse than `other`. The first failed goal decides, then the harm to records, then the recovery
+/// time, and then all other figures.
 bool is_worse_run(const ReviewedRun& run, const ReviewedRun& other);
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,5 @@
-// Runs one row of a review with one seed.
+// Runs one row of a review with one seed. A row is one design under one fault. A plan (FaultPlan) has the changes of
+// the scenario that inject the fault, and a baseline is the run without a fault.
 #pragma once
 
 #include <cstddef>
@@ -14,22 +15,27 @@ struct RowRequest {
   const Design& design;
   std::size_t fault = 0;  // in Design::faults
   std::uint64_t seed = 1;
-  /// The user has not written this design. If it cannot run, the run is not tested, and nothing is thrown.
+  /// The search for a fix has proposed this design. If it cannot run, the run is marked as not tested, and nothing is
+  /// thrown.
   bool is_trial = false;
+
+  const ReviewFault& requested_fault() const { return design.faults[fault]; }
 };
 
-/// Throws OutputError if the plan's scenario has an error.
+/// The design's scenario with the changes of the plan. Throws OutputError if that scenario has an error.
 Scenario load_plan(const RowRequest& request, const FaultPlan& plan);
 
-/// Throws OutputError if a client does not start.
+/// Runs the design without a fault, for as long as its rare records and its waiting times need. Throws OutputError if a
+/// client does not start.
 Baseline run_baseline(const RowRequest& request, const JudgeHost& host);
 
-/// `cycle` has the baselines from the first seed of the cycle to the seed of this run.
+/// The seeds form cycles of Design::cycle seeds, in which each run gets another target. `cycle` has the baselines from
+/// the first seed of the cycle to the seed of this run.
 ReviewedRun run_with_fault(const RowRequest& request, std::span<const Baseline> cycle, const JudgeHost& host);
 
-/// Whether the results of trials decide the plan of such a run.
+/// Whether run_with_fault() runs several plans of this fault and keeps one, so that the plan is known only afterwards.
 bool needs_trials(const ReviewFault& fault);
-/// The plan of a run of any other fault.
-FaultPlan plan_without_trials(const RowRequest& request, std::span<const Baseline> cycle);
+/// The plan of any other fault, which needs no further run. `cycle` is as in run_with_fault().
+FaultPlan plan_from_baselines(const RowRequest& request, std::span<const Baseline> cycle);
 
 }  // namespace kafkasim::sim

@@ -1,0 +1,16 @@
+// Decides which goals a run fails. The simulation has checked the goals with conditions, as lines of `expect`. The
+// default goals are judged afterwards, from the figures of the run.
+#pragma once
+
+#include <span>
+
+#include "sim/advice/review/review_goals.hpp"
+
+namespace kafkasim::sim {
+
+/// Adds the failures of the default goals to the run. If the run has no recovery time, the failures of conditions on
+/// that time are removed. Each harm whose goal does not fail is then marked as accepted.
+void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, std::span<ReviewedHarm> harms,
+                   FaultRun& run);
+
+}  // namespace kafkasim::sim
