@@ -1,11 +1,11 @@
+// The steps are: add up the profiles, find the time in which the sum is at its lasting level, read the rate of each
+// producer at that time, and select the worst bursts above these rates.
 #include "sim/advice/review/peak_load.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
-#include <iterator>
 #include <numeric>
-#include <optional>
 #include <set>
 
 #include "core/base/invariant.hpp"
@@ -14,184 +14,131 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr double kPeakSeconds = std::chrono::duration<double>{kLeastPeakLength}.count();
-// The top of a smooth curve is a little above the lasting level, and no burst.
-constexpr double kLeastBurstFactor = 1.05;
-constexpr double kLongestBurst = 3 * kPeakSeconds;  // with the bursts that follow it closely
-constexpr double kRateOfIdleProducer = 1;
-constexpr double kLowestRate = 1e-4;  // a scenario has whole records per 1,000 s
-constexpr double kShortestStep = 1e-3;
 
-struct TimeSpan {
-  double begin = 0, end = 0;
-  double length() const { return end - begin; }
-  friend bool operator==(const TimeSpan&, const TimeSpan&) = default;
-};
+// Finds the lasting level by bisection, and returns the first span with that level. If the whole profile is shorter
+// than kPeakSeconds, the level must last for the whole profile.
+LoadSpan span_of_lasting_level(const LoadProfile& sum) {
+  constexpr int kBisectionSteps = 50;
+  constexpr double kRoundingTolerance = kShortestLoadStep / 2;
+  const LoadSpan whole{sum.front().begin, sum.back().end};
+  const double needed_length = std::min(kPeakSeconds, whole.length()) - kRoundingTolerance;
 
-double rate_in(const LoadStep& step, double time) {
-  return step.from + (step.to - step.from) * (time - step.begin) / (step.end - step.begin);
-}
-
-// The part of the profile in this span, which has no border of a step inside.
-LoadStep part_of(const LoadProfile& profile, TimeSpan span) {
-  const double middle = (span.begin + span.end) / 2;
-  const auto step =
-      std::ranges::partition_point(profile, [&](const LoadStep& earlier) { return earlier.end <= middle; });
-  if (step == profile.end() || step->begin > middle) return {span.begin, span.end, 0, 0};
-  return {span.begin, span.end, rate_in(*step, span.begin), rate_in(*step, span.end)};
-}
-
-LoadProfile sum_of(std::span<const LoadProfile> profiles) {
-  std::set<double> borders;
-  for (const LoadProfile& profile : profiles)
-    for (const LoadStep& step : profile) borders.insert({step.begin, step.end});
-  LoadProfile sum;
-  for (auto end = std::next(borders.begin()); end != borders.end(); ++end) {
-    LoadStep& total = sum.emplace_back(LoadStep{*std::prev(end), *end});
-    for (const LoadProfile& profile : profiles) {
-      const LoadStep part = part_of(profile, {total.begin, total.end});
-      total.from += part.from;
-      total.to += part.to;
-    }
-  }
-  return sum;
-}
-
-LoadProfile clipped(const LoadProfile& profile, TimeSpan span) {
-  LoadProfile parts;
-  for (const LoadStep& step : profile)
-    if (const TimeSpan common{std::max(step.begin, span.begin), std::min(step.end, span.end)};
-        common.length() >= kShortestStep)
-      parts.push_back({common.begin, common.end, rate_in(step, common.begin), rate_in(step, common.end)});
-  return parts;
-}
-
-// The times in which the rate is at least `level`. Two are one if at most `gap` lies between them.
-std::vector<TimeSpan> spans_at_least(const LoadProfile& profile, double level, double gap) {
-  std::vector<TimeSpan> spans;
-  for (const LoadStep& step : profile) {
-    if (std::max(step.from, step.to) < level) continue;
-    TimeSpan span{step.begin, step.end};
-    if (std::min(step.from, step.to) < level)
-      (step.from < level ? span.begin : span.end) =
-          step.begin + (step.end - step.begin) * (level - step.from) / (step.to - step.from);
-    if (!spans.empty() && span.begin - spans.back().end <= gap)
-      spans.back().end = span.end;
-    else
-      spans.push_back(span);
-  }
-  return spans;
-}
-
-double records_in(const LoadProfile& profile) {
-  double records = 0;
-  for (const LoadStep& step : profile) records += (step.from + step.to) / 2 * (step.end - step.begin);
-  return records;
-}
-
-double top_of(const LoadStep& step) { return std::max(step.from, step.to); }
-
-const LoadStep& highest_step(const LoadProfile& profile) {
-  return *std::ranges::max_element(profile, [](const LoadStep& a, const LoadStep& b) { return top_of(a) < top_of(b); });
-}
-
-double mean_rate(const LoadProfile& profile) {
-  return records_in(profile) / (profile.back().end - profile.front().begin);
-}
-
-// The time in which the sum is at its highest lasting level. A short profile must keep that level all the time.
-TimeSpan lasting_peak(const LoadProfile& sum) {
-  constexpr int kHalvings = 50;
-  TimeSpan best{sum.front().begin, sum.back().end};
-  const double needed = std::min(kPeakSeconds, best.length()) - kShortestStep / 2;
-  double low = 0, high = top_of(highest_step(sum));
-  for (int i = 0; i < kHalvings; ++i) {
+  LoadSpan best = whole;
+  double low = 0;
+  double high = highest_load_step(sum).highest_rate();
+  for (int i = 0; i < kBisectionSteps; ++i) {
     const double level = (low + high) / 2;
-    const std::vector<TimeSpan> spans = spans_at_least(sum, level, 0);
-    const auto lasting = std::ranges::find_if(spans, [&](TimeSpan span) { return span.length() >= needed; });
-    (lasting == spans.end() ? high : low) = level;
-    if (lasting != spans.end()) best = *lasting;
+    const std::vector<LoadSpan> spans = spans_with_load(sum, level, /*max_gap=*/0);
+    const auto lasting = std::ranges::find_if(spans, [&](LoadSpan span) { return span.length() >= needed_length; });
+    if (lasting == spans.end()) {
+      high = level;
+    } else {
+      low = level;
+      best = *lasting;
+    }
   }
   return best;
 }
 
-// If no level above 0 lasts, the producers have their mean rates.
+// The rate of one producer at the lower end of `step_of_sum`, or a low rate if the producer is idle there.
+double share_of_lasting_level(const LoadProfile& profile, const LoadStep& step_of_sum) {
+  constexpr double kLeastActiveRate = 1e-4;  // a scenario has whole records per 1,000 s, so a lower rate means 0
+  constexpr double kRateOfIdleProducer = 1;
+  const LoadStep own = load_during(profile, step_of_sum.span());
+  const bool is_lowest_at_begin = step_of_sum.begin_rate <= step_of_sum.end_rate;
+  const double rate = is_lowest_at_begin ? own.begin_rate : own.end_rate;
+  if (rate >= kLeastActiveRate) return rate;
+  return std::min(mean_load(profile), kRateOfIdleProducer);
+}
+
+// The rate of each producer at the lasting level. If only a negligible level lasts, the producers get their mean rates.
 std::vector<double> lasting_rates(std::span<const LoadProfile> profiles, const LoadProfile& sum) {
-  const LoadProfile peak = clipped(sum, lasting_peak(sum));
-  const auto bottom_of = [](const LoadStep& step) { return std::min(step.from, step.to); };
-  const auto lowest =
-      std::ranges::min_element(peak, [&](const LoadStep& a, const LoadStep& b) { return bottom_of(a) < bottom_of(b); });
-  const bool has_level = lowest != peak.end() && bottom_of(*lowest) >= kLowestRate * top_of(highest_step(sum));
+  constexpr double kNegligibleShareOfTop = 1e-4;
+  const double negligible_level = kNegligibleShareOfTop * highest_load_step(sum).highest_rate();
+  // The sum is at or above the lasting level in this excerpt, so its lowest point is at that level.
+  const LoadProfile peak = load_excerpt(sum, span_of_lasting_level(sum));
+  const auto lowest = std::ranges::min_element(peak, {}, &LoadStep::lowest_rate);
+  const bool has_lasting_level = lowest != peak.end() && lowest->lowest_rate() >= negligible_level;
+
   std::vector<double> rates;
-  for (const LoadProfile& profile : profiles) {
-    double rate = mean_rate(profile);
-    if (has_level) {
-      const LoadStep part = part_of(profile, {lowest->begin, lowest->end});
-      const double at_peak = lowest->from <= lowest->to ? part.from : part.to;
-      rate = at_peak >= kLowestRate ? at_peak : std::min(rate, kRateOfIdleProducer);
-    }
-    rates.push_back(rate);
-  }
+  for (const LoadProfile& profile : profiles)
+    rates.push_back(has_lasting_level ? share_of_lasting_level(profile, *lowest) : mean_load(profile));
   return rates;
 }
 
-std::vector<TimeSpan> worst_bursts(const LoadProfile& sum, double level) {
-  std::optional<TimeSpan> largest, highest;
-  double most_records = 0, highest_rate = 0;
-  for (TimeSpan span : spans_at_least(sum, level * kLeastBurstFactor, kPeakSeconds)) {
-    if (clipped(sum, span).empty()) continue;
-    const LoadStep top = highest_step(clipped(sum, span));
-    if (span.length() > kLongestBurst) {
-      const double at = top.from >= top.to ? top.begin : top.end;
-      span = {std::max(span.begin, at - kLongestBurst / 2), std::min(span.end, at + kLongestBurst / 2)};
-    }
-    if (const double records = records_in(clipped(sum, span)) - level * span.length();
-        !largest || records > most_records) {
-      most_records = records;
-      largest = span;
-    }
-    if (top_of(top) > highest_rate) {
-      highest_rate = top_of(top);
-      highest = span;
-    }
+struct MeasuredBurst {
+  LoadSpan span;
+  double extra_records = 0;  // in addition to those of the lasting level
+  double highest_rate = 0;
+};
+
+// Bursts that follow each other closely count as one, so a burst can be long. Such a burst is cut to the time around
+// its highest rate. `top` is the step with that rate.
+LoadSpan shortened_burst(LoadSpan span, const LoadStep& top) {
+  constexpr double kLongestBurst = 3 * kPeakSeconds;
+  if (span.length() <= kLongestBurst) return span;
+  const double time_of_top = top.begin_rate >= top.end_rate ? top.begin : top.end;
+  return {std::max(span.begin, time_of_top - kLongestBurst / 2), std::min(span.end, time_of_top + kLongestBurst / 2)};
+}
+
+std::vector<MeasuredBurst> bursts_above(const LoadProfile& load, double level) {
+  // The top of a smooth curve is a little above the lasting level, and is not a burst.
+  constexpr double kLeastBurstFactor = 1.05;
+  std::vector<MeasuredBurst> bursts;
+  for (const LoadSpan whole : spans_with_load(load, level * kLeastBurstFactor, /*max_gap=*/kPeakSeconds)) {
+    const LoadProfile steps = load_excerpt(load, whole);
+    if (steps.empty()) continue;
+    const LoadStep& top = highest_load_step(steps);
+    const LoadSpan span = shortened_burst(whole, top);
+    bursts.push_back({.span = span,
+                      .extra_records = records_of_load(load_excerpt(load, span)) - level * span.length(),
+                      .highest_rate = top.highest_rate()});
   }
-  std::vector<TimeSpan> spans;
-  if (largest) spans.push_back(*largest);
-  if (highest && highest != largest) spans.push_back(*highest);
+  return bursts;
+}
+
+// Returns the burst with the most extra records, and then the burst with the highest rate if that is another one.
+std::vector<LoadSpan> worst_bursts(const LoadProfile& load, double level) {
+  const std::vector<MeasuredBurst> bursts = bursts_above(load, level);
+  if (bursts.empty()) return {};
+  const MeasuredBurst& largest = *std::ranges::max_element(bursts, {}, &MeasuredBurst::extra_records);
+  const MeasuredBurst& highest = *std::ranges::max_element(bursts, {}, &MeasuredBurst::highest_rate);
+  std::vector<LoadSpan> spans{largest.span};
+  if (highest.highest_rate > 0 && highest.span != largest.span) spans.push_back(highest.span);
   return spans;
 }
 
-// The steps cover the whole span, and begin at 0.
-LoadProfile excerpt(const LoadProfile& profile, TimeSpan span) {
-  LoadProfile padded = profile;
-  if (span.begin < profile.front().begin) padded.insert(padded.begin(), {span.begin, profile.front().begin, 0, 0});
-  if (span.end > profile.back().end) padded.push_back({profile.back().end, span.end, 0, 0});
-  LoadProfile steps = clipped(padded, span);
-  for (LoadStep& step : steps) step = {step.begin - span.begin, step.end - span.begin, step.from, step.to};
-  return steps;
+// The worst bursts in the input of one consumer group. `rates` has the lasting rate of each profile.
+std::vector<LoadSpan> worst_bursts_of_group(const ProducersOfGroup& producers, std::span<const LoadProfile> profiles,
+                                            std::span<const double> rates) {
+  if (producers.empty()) return {};
+  std::vector<LoadProfile> inputs;
+  double level = 0;
+  for (const std::size_t producer : producers) {
+    inputs.push_back(profiles[producer]);
+    level += rates[producer];
+  }
+  return worst_bursts(summed_load(inputs), level);
 }
 
 }  // namespace
 
-PeakLoad peak_load(std::span<const LoadProfile> profiles, const std::set<std::set<std::size_t>>& readers) {
+PeakLoad peak_load(std::span<const LoadProfile> profiles, const std::set<ProducersOfGroup>& groups) {
   INVARIANT(!profiles.empty() && !profiles.front().empty(), "a load has steps");
-  const LoadProfile sum = sum_of(profiles);
-  PeakLoad peak{lasting_rates(profiles, sum), {}};
-  std::vector<TimeSpan> spans = worst_bursts(sum, std::accumulate(peak.rates.begin(), peak.rates.end(), 0.0));
-  for (const std::set<std::size_t>& reader : readers) {
-    std::vector<LoadProfile> own;
-    double level = 0;
-    for (const std::size_t i : reader) {
-      own.push_back(profiles[i]);
-      level += peak.rates[i];
+  const LoadProfile sum = summed_load(profiles);
+  PeakLoad peak{.rates = lasting_rates(profiles, sum), .bursts = {}};
+
+  const double total_level = std::accumulate(peak.rates.begin(), peak.rates.end(), 0.0);
+  std::vector<LoadSpan> burst_spans = worst_bursts(sum, total_level);
+  for (const ProducersOfGroup& producers : groups)
+    for (const LoadSpan span : worst_bursts_of_group(producers, profiles, peak.rates)) {
+      const bool is_covered = std::ranges::any_of(burst_spans, [&](LoadSpan known) { return known.covers(span); });
+      if (!is_covered) burst_spans.push_back(span);
     }
-    for (const TimeSpan span : own.empty() ? std::vector<TimeSpan>{} : worst_bursts(sum_of(own), level)) {
-      const auto covers = [&](TimeSpan known) { return known.begin <= span.begin && span.end <= known.end; };
-      if (std::ranges::none_of(spans, covers)) spans.push_back(span);
-    }
-  }
-  for (const TimeSpan span : spans) {
-    std::vector<LoadProfile>& burst = peak.bursts.emplace_back();
-    for (const LoadProfile& profile : profiles) burst.push_back(excerpt(profile, span));
+
+  for (const LoadSpan span : burst_spans) {
+    LoadBurst& burst = peak.bursts.emplace_back();
+    for (const LoadProfile& profile : profiles) burst.push_back(load_excerpt_from_zero(profile, span));
   }
   return peak;
 }

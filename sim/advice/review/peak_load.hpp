@@ -1,5 +1,9 @@
-// The load at which a review tests producers whose rates have steps: the highest one that lasts, and the bursts above
-// it. Rates are in records per second, and times in seconds.
+// The load at which a review tests producers whose rates have steps. Rates are in records per second, and times in
+// seconds.
+//
+// The lasting level is the highest rate that the producers together keep for kLeastPeakLength. A burst is a time with a
+// higher rate. For example, 100/s for an hour, 300/s for 10 min and 900/s for 20 s have a lasting level of 300/s and
+// one burst.
 #pragma once
 
 #include <cstddef>
@@ -8,30 +12,29 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/advice/review/load_profile.hpp"
 
 namespace kafkasim::sim {
 
-/// A higher load that ends sooner is a burst.
 inline constexpr Duration kLeastPeakLength = 5min;
 
-/// The rate changes evenly from `from` to `to`.
-struct LoadStep {
-  double begin = 0, end = 0, from = 0, to = 0;
-};
-/// The steps of one producer, in order. Its rate is 0 outside of them.
-using LoadProfile = std::vector<LoadStep>;
+/// The load of each producer during one burst, in the order of the profiles. Its times begin at 0.
+using LoadBurst = std::vector<LoadProfile>;
 
 struct PeakLoad {
-  /// For each profile, its rate when their sum is at its highest lasting level. A producer that is idle then gets a low
-  /// rate, so that the faults meet its records.
+  /// The rate of each producer at the lasting level, in the order of the profiles. A producer that is idle at that time
+  /// gets a low rate, so that the faults affect its records too.
   std::vector<double> rates;
-  /// The times in which the load is higher: the one with the most records and the highest one, for the sum and for each
-  /// reader. Each has a profile for each producer, which begins at 0.
-  std::vector<std::vector<LoadProfile>> bursts;
+  /// The burst with the most extra records and the burst with the highest rate, for all producers together and for the
+  /// producers of each consumer group.
+  std::vector<LoadBurst> bursts;
 };
 
-/// Each set of `readers` has the indices of the profiles whose records one group gets. Its own peak can come at another
-/// time than that of the sum.
-PeakLoad peak_load(std::span<const LoadProfile> profiles, const std::set<std::set<std::size_t>>& readers);
+/// The producers whose records reach one consumer group, as indices of their profiles.
+using ProducersOfGroup = std::set<std::size_t>;
+
+/// `profiles` has one profile for each producer. `groups` is needed because the input of one consumer group can have
+/// its peak at another time than the total load. Groups with the same producers count once.
+PeakLoad peak_load(std::span<const LoadProfile> profiles, const std::set<ProducersOfGroup>& groups);
 
 }  // namespace kafkasim::sim

@@ -11,31 +11,72 @@ namespace {
 
 bool has_failing_records(const MemberSpec& member) { return member.failure.has_failing_records(); }
 
-// The topics that the records of these ones reach, with themselves.
+// The given topics, and all topics that their records reach through groups.
 std::set<std::string> topics_downstream(const Scenario& scenario, std::set<std::string> topics) {
-  for (std::size_t known = 0; std::exchange(known, topics.size()) < topics.size();)
+  std::size_t previous_count = 0;
+  while (topics.size() > previous_count) {
+    previous_count = topics.size();
     for (const GroupSpec& group : scenario.consumers)
       for (const std::string& read : topics_read_by(group))
         if (topics.contains(read)) topics.merge(topics_written_by(group));
+  }
   return topics;
 }
 
-// A state store would count both copies. `visited` ends a cycle of pipelines.
-bool is_deduplicated(const Scenario& scenario, const std::string& topic, std::set<std::string> visited) {
-  if (!visited.insert(topic).second) return true;
+// `visited` has the topics on the way to this topic. It ends the recursion in a cycle of pipelines.
+bool all_readers_deduplicate(const Scenario& scenario, const std::string& topic, std::set<std::string> visited) {
+  if (visited.contains(topic)) return true;
+  visited.insert(topic);
   bool has_reader = false;
   for (const GroupSpec& group : scenario.consumers) {
     if (!topics_read_by(group).contains(topic)) continue;
     for (const MemberSpec& member : group.members) {
       has_reader = true;
-      const bool passes_on = member.pipeline.on() && !member.pipeline.stateful();
-      if (member.deduplicate != Deduplicate::id &&
-          !(passes_on && is_deduplicated(scenario, member.pipeline.to, visited)))
-        return false;
+      if (member.deduplicate == Deduplicate::id) continue;
+      // A stateless pipeline can leave the task to the next readers. A state store would count both copies.
+      const bool is_stateless_pipeline = member.pipeline.on() && !member.pipeline.stateful();
+      if (!is_stateless_pipeline || !all_readers_deduplicate(scenario, member.pipeline.to, visited)) return false;
     }
   }
   return has_reader;
 }
+
+// Gives `depth` to the groups that read a topic of the previous depth, and to the topics that these groups write. A
+// group or a topic that has a depth keeps it. Returns whether any group was added.
+bool add_writers_at_depth(const Scenario& scenario, int depth, WriterDepths& depths) {
+  const auto has_previous_depth = [&](const std::string& topic) {
+    return depths.of_topics.contains(topic) && depths.of_topics.at(topic) == depth - 1;
+  };
+  bool has_added = false;
+  for (const GroupSpec& group : scenario.consumers) {
+    const std::set<std::string> written = topics_written_by(group);
+    if (written.empty() || depths.of_groups.contains(group.name)) continue;
+    if (std::ranges::none_of(topics_read_by(group), has_previous_depth)) continue;
+    depths.of_groups.emplace(group.name, depth);
+    for (const std::string& topic : written) depths.of_topics.try_emplace(topic, depth);
+    has_added = true;
+  }
+  return has_added;
+}
+
+// A union-find structure of topics. Each set of connected topics is identified by one of its topics, the root.
+class ConnectedTopics {
+ public:
+  std::string root_of(std::string topic) const {
+    while (parent_.contains(topic)) topic = parent_.at(topic);
+    return topic;
+  }
+
+  void connect(const std::ranges::range auto& topics) {
+    if (topics.empty()) return;
+    const std::string common_root = root_of(*topics.begin());
+    for (const std::string& topic : topics)
+      if (const std::string root = root_of(topic); root != common_root) parent_[root] = common_root;
+  }
+
+ private:
+  std::map<std::string, std::string> parent_;  // a root has no entry
+};
 
 }  // namespace
 
@@ -71,7 +112,7 @@ std::set<std::string> topics_written_by(const GroupSpec& group) {
 
 std::string topics_phrase(std::vector<std::string> topics) {
   constexpr std::size_t kMostNames = 12;
-  if (topics.size() > kMostNames + 1) {
+  if (topics.size() > kMostNames + 1) {  // "1 more" would be no shorter than the last name
     const std::string rest = std::to_string(topics.size() - kMostNames) + " more";
     topics.resize(kMostNames);
     topics.push_back(rest);
@@ -93,7 +134,7 @@ bool gets_keyed_records(const Scenario& scenario, const GroupSpec& group) {
 }
 
 bool is_deduplicated(const Scenario& scenario, const std::string& topic) {
-  return is_deduplicated(scenario, topic, {});
+  return all_readers_deduplicate(scenario, topic, {});
 }
 
 WriterDepths writer_depths(const Scenario& scenario) {
@@ -101,41 +142,24 @@ WriterDepths writer_depths(const Scenario& scenario) {
   for (const ProducerSpec& producer : scenario.producers)
     if (has_own_rate(producer))
       for (const std::string& topic : producer.topics) depths.of_topics[topic] = 0;
-  bool has_grown = true;
-  for (int depth = 1; std::exchange(has_grown, false); ++depth)
-    for (const GroupSpec& group : scenario.consumers) {
-      const std::set<std::string> read = topics_read_by(group), written = topics_written_by(group);
-      const bool is_next = std::ranges::any_of(read, [&](const std::string& topic) {
-        return depths.of_topics.contains(topic) && depths.of_topics.at(topic) == depth - 1;
-      });
-      if (!is_next || written.empty() || !depths.of_groups.try_emplace(group.name, depth).second) continue;
-      for (const std::string& topic : written) depths.of_topics.try_emplace(topic, depth);
-      has_grown = true;
-    }
+  int depth = 1;
+  while (add_writers_at_depth(scenario, depth, depths)) ++depth;
   return depths;
 }
 
 std::vector<std::vector<std::size_t>> connected_producers(const Scenario& scenario) {
-  std::map<std::string, std::string> parent;  // the root of a topic stands for its set
-  const auto root_of = [&](std::string topic) {
-    while (parent.contains(topic)) topic = parent.at(topic);
-    return topic;
-  };
-  const auto connect = [&](const auto& topics) {
-    for (const std::string& topic : topics)
-      if (const std::string root = root_of(topic), first = root_of(*topics.begin()); root != first)
-        parent[root] = first;
-  };
-  for (const ProducerSpec& producer : scenario.producers) connect(producer.topics);
+  ConnectedTopics connected;
+  for (const ProducerSpec& producer : scenario.producers) connected.connect(producer.topics);
   for (const GroupSpec& group : scenario.consumers) {
     std::set<std::string> topics = topics_read_by(group);
     topics.merge(topics_written_by(group));
-    connect(topics);
+    connected.connect(topics);
   }
+
   std::map<std::string, std::vector<std::size_t>> by_root;
   for (std::size_t i = 0; i < scenario.producers.size(); ++i)
     if (const ProducerSpec& producer = scenario.producers[i]; has_own_rate(producer) && !producer.topics.empty())
-      by_root[root_of(producer.topics.front())].push_back(i);
+      by_root[connected.root_of(producer.topics.front())].push_back(i);
   std::vector<std::vector<std::size_t>> sets;
   sets.reserve(by_root.size());
   for (auto& [root, producers] : by_root) sets.push_back(std::move(producers));

@@ -1,3 +1,7 @@
+// The traffic of a review differs from that of the scenario in these ways:
+// - Producers and members lose the keys that end them, and an `on_off` rate with long active phases loses its pauses.
+// - A rate with steps becomes the constant rate that the producer has at the highest lasting load.
+// - The shorter peaks of such a rate become timeline entries, which the row `burst` of the review replays.
 #include "sim/advice/review/steady_traffic.hpp"
 
 #include <algorithm>
@@ -23,58 +27,122 @@ struct RateUnit {
   double seconds;
 };
 constexpr RateUnit kRateUnits[] = {{"/s", 1}, {"/min", 60}, {"/h", 3600}};
-constexpr double kLowestStepRate = 0.001;  // a scenario has no rate of 0
+constexpr double kLowestStepRate = 0.001;  // per second; a scenario does not accept a rate of 0
 
-double load_seconds(Duration time) { return std::chrono::duration<double>{time}.count(); }
-Duration load_time(double seconds) { return std::llround(seconds * 1000) * 1ms; }
+double fractional_seconds(Duration time) { return std::chrono::duration<double>{time}.count(); }
+Duration rounded_to_millis(double seconds) { return std::llround(seconds * 1000) * 1ms; }
 
-// It keeps three digits of a low rate.
-std::string rate_in_unit(double per_second, RateUnit unit) {
-  const double rate = std::max(per_second, kLowestStepRate) * unit.seconds;
-  const double scale = rate >= 100 ? 1 : rate >= 10 ? 10 : rate >= 1 ? 100 : 1000;
-  const std::string number = seconds_node(load_time(std::round(rate * scale) / scale)).text;
-  return number.substr(0, number.size() - 1) + unit.suffix;
+// Rounds to three significant digits, but keeps all digits before the point and at most three after it.
+double with_three_significant_digits(double rate) {
+  if (rate >= 100) return std::round(rate);
+  if (rate >= 10) return std::round(rate * 10) / 10;
+  if (rate >= 1) return std::round(rate * 100) / 100;
+  return std::round(rate * 1000) / 1000;
 }
 
+// Omits trailing zeros: "12", "12.5", "0.125".
+std::string with_up_to_three_decimals(double number) {
+  std::string text = fmt::format("{:.3f}", number);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return text;
+}
+
+// For example, 0.2083 per second is "12.5/min".
+std::string rate_in_unit(double per_second, RateUnit unit) {
+  const double rate = std::max(per_second, kLowestStepRate) * unit.seconds;
+  return with_up_to_three_decimals(with_three_significant_digits(rate)) + unit.suffix;
+}
+
+// A whole or high rate is written per second. Any other rate is written per hour, so that rounding changes it little.
+std::string whole_number_rate(double per_second) {
+  constexpr double kLeastHighRate = 100;
+  constexpr double kSecondsPerHour = 3600;
+  if (per_second == std::floor(per_second) || per_second >= kLeastHighRate)
+    return std::to_string(std::llround(per_second)) + "/s";
+  return std::to_string(std::max(1LL, std::llround(per_second * kSecondsPerHour))) + "/h";
+}
+
+// The first unit that the user has written in these steps, or "/s". `steps` may be null.
 RateUnit unit_of_steps(const Node* steps) {
-  for (const Node& step : steps == nullptr ? std::vector<Node>{} : steps->items)
+  constexpr RateUnit kPerSecond = kRateUnits[0];
+  if (steps == nullptr) return kPerSecond;
+  for (const Node& step : steps->items)
     for (const RateUnit unit : kRateUnits)
       if (const Node* rate = step.find("rate"); rate != nullptr && rate->text.ends_with(unit.suffix)) return unit;
-  return kRateUnits[0];
+  return kPerSecond;
 }
 
 LoadProfile profile_of(const ProducerSpec& producer) {
+  constexpr Duration kLengthOfEndlessStep = 24h;
+  const auto per_second = [](std::int64_t per_1000s) { return static_cast<double>(per_1000s) / 1000; };
   LoadProfile profile;
-  double time = load_seconds(producer.start.low);
+  double begin = fractional_seconds(producer.start.low);
   for (const RateStep& step : producer.rate.steps) {
-    const double begin = time;
-    time += load_seconds(step.length > Duration{} ? step.length : 24h);
+    const double end = begin + fractional_seconds(step.length > Duration{} ? step.length : kLengthOfEndlessStep);
     profile.push_back(
-        {begin, time, static_cast<double>(step.from_milli) / 1000, static_cast<double>(step.to_milli) / 1000});
+        {.begin = begin, .end = end, .begin_rate = per_second(step.from_milli), .end_rate = per_second(step.to_milli)});
+    begin = end;
   }
   return profile;
 }
 
-Node rate_entry(double at, const std::string& producer, Node rate) {
+// The timeline entry {at: TIME, rate: PRODUCER, to: RATE}.
+Node rate_entry(double at_seconds, const std::string& producer, Node rate) {
   Node entry;
-  set_field(entry, "at", seconds_node(load_time(at)));
+  set_field(entry, "at", seconds_node(rounded_to_millis(at_seconds)));
   set_field(entry, "rate", scalar_node(producer));
   set_field(entry, "to", std::move(rate));
   return entry;
 }
 
-// The step outlasts its time a little, because a producer stops after its last step.
+// The step {for: LENGTH, rate: RATE}.
+Node rate_step_node(Duration length, const std::string& rate) {
+  Node step;
+  set_field(step, "for", seconds_node(length));
+  set_field(step, "rate", scalar_node(rate));
+  return step;
+}
+
+// A producer stops after its last step. A short second step keeps it sending until the next timeline entry.
 Node step_as_rate(const LoadStep& step, RateUnit unit) {
+  constexpr Duration kLengthOfSecondStep = 1s;
+  const std::string from = rate_in_unit(step.begin_rate, unit);
+  const std::string to = rate_in_unit(step.end_rate, unit);
   Node steps;
   steps.kind = Node::Kind::list;
-  const std::string from = rate_in_unit(step.from, unit), to = rate_in_unit(step.to, unit);
-  for (const auto& [length, rate] :
-       {std::pair{step.end - step.begin, from == to ? to : from + ".." + to}, std::pair{1.0, to}}) {
-    Node& added = steps.items.emplace_back();
-    set_field(added, "for", seconds_node(load_time(length)));
-    set_field(added, "rate", scalar_node(rate));
-  }
+  steps.items.push_back(rate_step_node(rounded_to_millis(step.length()), from == to ? to : from + ".." + to));
+  steps.items.push_back(rate_step_node(kLengthOfSecondStep, to));
   return steps;
+}
+
+// What the steps of one producer become.
+struct ProducerPeak {
+  double lasting_rate = 0;            // per second
+  std::vector<LoadProfile> bursts{};  // the producer's load during each burst
+};
+
+// Returns one peak for each of the producers. Their rates must have steps.
+std::vector<ProducerPeak> peaks_of_producers(const Scenario& scenario, const std::vector<ProducerSpec*>& producers) {
+  std::vector<LoadProfile> profiles;
+  profiles.reserve(producers.size());
+  for (const ProducerSpec* producer : producers) profiles.push_back(profile_of(*producer));
+
+  std::set<ProducersOfGroup> groups;
+  for (const GroupSpec& group : scenario.consumers) {
+    ProducersOfGroup inputs;
+    for (std::size_t i = 0; i < producers.size(); ++i)
+      if (reaches_group(scenario, *producers[i], group)) inputs.insert(i);
+    groups.insert(std::move(inputs));
+  }
+
+  const PeakLoad load = peak_load(profiles, groups);
+  std::vector<ProducerPeak> peaks(producers.size());
+  for (std::size_t i = 0; i < producers.size(); ++i) {
+    peaks[i].lasting_rate = std::max(load.rates[i], kLowestStepRate);
+    for (const LoadBurst& burst : load.bursts) peaks[i].bursts.push_back(burst[i]);
+  }
+  return peaks;
 }
 
 class TrafficWriter {
@@ -85,11 +153,15 @@ class TrafficWriter {
   }
 
   SteadyTraffic take() {
-    for (std::vector<std::size_t> producers : connected_producers(scenario_)) {
-      for (const std::size_t producer : producers) remove_ends(traffic_.producers[producer]);
-      std::erase_if(producers,
-                    [&](std::size_t i) { return scenario_.producers[i].rate.kind != RateSpec::Kind::steps; });
-      if (!producers.empty()) use_peak(producers);
+    for (const std::vector<std::size_t>& connected : connected_producers(scenario_)) {
+      std::vector<ProducerSpec*> with_steps;
+      for (const std::size_t index : connected) {
+        ProducerSpec& producer = traffic_.producers[index];
+        keep_producer_running(producer);
+        remove_pauses(producer);
+        if (producer.rate.kind == RateSpec::Kind::steps) with_steps.push_back(&producer);
+      }
+      if (!with_steps.empty()) replace_steps(with_steps);
     }
     if (const Node* consumers = tree_.find("consumers"))
       for (const Field& group : consumers->fields) keep_members_running(group);
@@ -97,31 +169,38 @@ class TrafficWriter {
   }
 
  private:
-  const Node* written(const std::string& producer, const char* key) const {
+  // The value of a producer's key in the file, or null.
+  const Node* written_value(const std::string& producer, const char* key) const {
     const Node* producers = tree_.find("producers");
     const Node* section = producers == nullptr ? nullptr : producers->find(producer);
     return section == nullptr ? nullptr : section->find(key);
   }
 
-  // The instances of a producer share their keys.
+  // The instances of a producer share their keys, so the same change can be requested several times.
   void add_change(const Change& change, const std::string& assumption) {
     if (std::ranges::contains(traffic_.changes, change)) return;
     traffic_.changes.push_back(change);
     traffic_.assumptions.push_back(assumption);
   }
 
-  void remove_ends(ProducerSpec& producer) {
+  void keep_producer_running(const ProducerSpec& producer) {
     const std::string name = without_instance(producer.name);
     for (const char* key : {"count", "stop"})
-      if (written(name, key) != nullptr)
+      if (written_value(name, key) != nullptr)
         add_change(Change::removal({KeyOwner::producer(name), key}),
                    "Producer " + name + " keeps sending in spite of its key " + key + ".");
+  }
+
+  // An `on_off` rate becomes an even rate if its active phase is long enough to be a lasting load.
+  void remove_pauses(ProducerSpec& producer) {
     RateSpec& rate = producer.rate;
     if (rate.kind != RateSpec::Kind::on_off || rate.on < kLeastPeakLength) return;
     rate.kind = RateSpec::Kind::even;
     rate.on = rate.off = {};
-    add_change({{KeyOwner::producer(name), "rate"}, rate_text(rate, 1)},
-               "Producer " + name + " sends " + rate_text(rate, 1) + " without its pauses.");
+    const std::string name = without_instance(producer.name);
+    const std::string even_rate = rate_text(rate, /*factor=*/1);
+    add_change({{KeyOwner::producer(name), "rate"}, even_rate},
+               "Producer " + name + " sends " + even_rate + " without its pauses.");
   }
 
   void keep_members_running(const Field& group) {
@@ -129,45 +208,49 @@ class TrafficWriter {
     if (group.value.find("stop") != nullptr)
       add_change(Change::removal({KeyOwner::group(group.key), "stop"}), assumption);
     const Node* members = group.value.find("members");
-    for (const Field& member : members == nullptr ? std::vector<Field>{} : members->fields)
+    if (members == nullptr) return;
+    for (const Field& member : members->fields)
       if (member.value.find("stop") != nullptr)
         add_change(Change::removal({KeyOwner::group(group.key), "members." + member.key + ".stop"}),
                    "Member " + group.key + "/" + member.key + " keeps running in spite of its key stop.");
   }
 
-  void use_peak(const std::vector<std::size_t>& producers) {
-    std::vector<LoadProfile> profiles;
-    profiles.reserve(producers.size());
-    for (const std::size_t producer : producers) profiles.push_back(profile_of(scenario_.producers[producer]));
-    std::set<std::set<std::size_t>> readers;
-    for (const GroupSpec& group : scenario_.consumers) {
-      std::set<std::size_t> inputs;
-      for (std::size_t i = 0; i < producers.size(); ++i)
-        if (reaches_group(scenario_, scenario_.producers[producers[i]], group)) inputs.insert(i);
-      readers.insert(std::move(inputs));
-    }
-    const PeakLoad peak = peak_load(profiles, readers);
-    std::set<std::string> done;
+  // The records of these producers meet, so the peak of their sum decides the rate of each producer.
+  void replace_steps(const std::vector<ProducerSpec*>& producers) {
+    const std::vector<ProducerPeak> peaks = peaks_of_producers(scenario_, producers);
+    std::set<std::string> changed_names;
     for (std::size_t i = 0; i < producers.size(); ++i) {
-      ProducerSpec& producer = traffic_.producers[producers[i]];
-      const std::string name = without_instance(producer.name);
-      const RateUnit unit = unit_of_steps(written(name, "rate"));
-      const double per_second = std::max(peak.rates[i], kLowestStepRate);
-      const std::string rate = rate_in_unit(per_second, unit);
-      producer.rate = {
-          .kind = RateSpec::Kind::even, .per_second = {std::llround(per_second * 1000), 1000}, .steps = {}};
-      if (!done.insert(name).second) continue;
-      add_change({{KeyOwner::producer(name), "rate"}, rate},
-                 fmt::format("Producer {} sends {}. Its steps are reviewed at the highest load that lasts{}", name,
-                             rate, peak.bursts.empty() ? "." : ", and the row burst has the other peaks."));
-      double begin = 0;
-      for (const std::vector<LoadProfile>& burst : peak.bursts) {
-        for (const LoadStep& step : burst[i])
-          traffic_.bursts.items.push_back(rate_entry(begin + step.begin, name, step_as_rate(step, unit)));
-        begin += burst[i].empty() ? 0 : burst[i].back().end;
-        traffic_.bursts.items.push_back(rate_entry(begin, name, scalar_node(rate)));
-        begin += load_seconds(kLeastPeakLength);
-      }
+      const Ratio per_second{.numerator = std::llround(peaks[i].lasting_rate * 1000), .denominator = 1000};
+      producers[i]->rate = {.kind = RateSpec::Kind::even, .per_second = per_second, .steps = {}};
+
+      // The instances of a producer share the key `rate`, so the first instance decides its value.
+      const std::string name = without_instance(producers[i]->name);
+      if (changed_names.contains(name)) continue;
+      changed_names.insert(name);
+      const RateUnit unit = unit_of_steps(written_value(name, "rate"));
+      add_rate_change(name, peaks[i], unit);
+      add_burst_entries(name, peaks[i], unit);
+    }
+  }
+
+  void add_rate_change(const std::string& producer, const ProducerPeak& peak, RateUnit unit) {
+    const std::string rate = rate_in_unit(peak.lasting_rate, unit);
+    add_change({{KeyOwner::producer(producer), "rate"}, rate},
+               fmt::format("Producer {} sends {}. Its steps are reviewed at the highest load that lasts{}", producer,
+                           rate, peak.bursts.empty() ? "." : ", and the row burst has the other peaks."));
+  }
+
+  // The entries replay the bursts one after another. The lasting rate follows each burst for kLeastPeakLength.
+  void add_burst_entries(const std::string& producer, const ProducerPeak& peak, RateUnit unit) {
+    const std::string lasting_rate = rate_in_unit(peak.lasting_rate, unit);
+    std::vector<Node>& entries = traffic_.bursts.items;
+    double burst_begin = 0;
+    for (const LoadProfile& burst : peak.bursts) {
+      for (const LoadStep& step : burst)
+        entries.push_back(rate_entry(burst_begin + step.begin, producer, step_as_rate(step, unit)));
+      const double burst_end = burst.empty() ? burst_begin : burst_begin + burst.back().end;
+      entries.push_back(rate_entry(burst_end, producer, scalar_node(lasting_rate)));
+      burst_begin = burst_end + fractional_seconds(kLeastPeakLength);
     }
   }
 
@@ -182,21 +265,26 @@ SteadyTraffic steady_traffic(const Scenario& scenario, const Node& tree) {
   return TrafficWriter{scenario, tree}.take();
 }
 
+bool is_fixed_rate(const RateSpec& rate) {
+  using enum RateSpec::Kind;
+  return rate.kind == even || rate.kind == poisson || rate.kind == on_off;
+}
+
 Duration send_interval(const ProducerSpec& producer) {
+  constexpr double kMostSeconds = 1e6;  // the bound prevents an overflow
+  constexpr double kNanosPerSecond = 1e9;
+  if (!is_fixed_rate(producer.rate)) return {};
   const Ratio rate = producer.rate.per_second;
-  if (rate_text(producer.rate, 1).empty()) return {};
   const double seconds = static_cast<double>(producer.burst * rate.denominator) / static_cast<double>(rate.numerator);
-  return Duration{std::llround(std::min(seconds, 1e6) * 1e9)} + producer.rate.off;
+  return Duration{std::llround(std::min(seconds, kMostSeconds) * kNanosPerSecond)} + producer.rate.off;
 }
 
 std::string rate_text(const RateSpec& rate, std::int64_t factor) {
   using enum RateSpec::Kind;
-  if (rate.kind == none || rate.kind == max || rate.kind == await || rate.kind == steps) return "";
+  if (!is_fixed_rate(rate)) return "";
   const Ratio ratio = rate.per_second;
   const double per_second = static_cast<double>(ratio.numerator * factor) / static_cast<double>(ratio.denominator);
-  const bool is_whole = per_second == std::floor(per_second) || per_second >= 100;
-  const std::string number = is_whole ? std::to_string(std::llround(per_second)) + "/s"
-                                      : std::to_string(std::max(1LL, std::llround(per_second * 3600))) + "/h";
+  const std::string number = whole_number_rate(per_second);
   if (rate.kind == on_off)
     return fmt::format("on_off({}, {}, {})", number, seconds_node(rate.on).text, seconds_node(rate.off).text);
   return rate.kind == poisson ? "poisson(" + number + ")" : number;

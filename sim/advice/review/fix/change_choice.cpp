@@ -15,13 +15,6 @@ ChangeList changes_of(const Proposal& proposal) {
   return {proposal.change};
 }
 
-// A change must meet the goal in the failed run, or come 5 % nearer to it. A smaller amount alone can be chance, so it
-// counts only if `accepts_same_count`.
-bool is_progress(const Shortfall& now, const Shortfall& left, bool accepts_same_count) {
-  const bool is_less = left.amount < now.amount - now.amount / 20;
-  return left.count == 0 || (is_less && (left.count < now.count || (accepts_same_count && left.count == now.count)));
-}
-
 }  // namespace
 
 std::optional<ChangeList> ChangeChoice::next_design(const ChangeList& present, const GoalFailure& failure) {
@@ -29,102 +22,139 @@ std::optional<ChangeList> ChangeChoice::next_design(const ChangeList& present, c
   present_ = present;
   failure_ = failure;
   std::optional<ChangeList> next = choose();
-  if (next) steps_.insert({present, *next});
+  if (next) offered_steps_.insert({present, *next});
   return next;
 }
 
 Proposal ChangeChoice::proposal_of(const Change& change) const { return value_or(proposals_, change, Proposal{}); }
 
-// Each list of candidates is tried only if the earlier ones have brought no progress.
+// Each list of candidates is tried only if the earlier lists have brought no progress. A smaller amount alone can be
+// chance, so that kind of progress counts only after the second list has been tried.
 std::optional<ChangeList> ChangeChoice::choose() {
-  const Shortfall now = trials_.shortfall(present_, failure_.id, failure_.goal);
   const FixCandidates candidates = trials_.candidates(present_, failure_.id, failure_.goal);
-  std::vector<Option> tried;
-  for (const std::vector<Proposal>* list : {&candidates.for_cause, &candidates.others, &candidates.weaker}) {
-    if (list == &candidates.weaker && failures_.is_in_second_attempt(failure_))
-      if (std::optional<ChangeList> design = all_together(tried)) return design;
-    tried.append_range(try_candidates(*list));
-    std::vector<Option> helpful = tried;
-    std::erase_if(helpful,
-                  [&](const Option& option) { return !is_progress(now, option.left, list != &candidates.for_cause); });
-    if (!helpful.empty()) return best_of(std::move(helpful));
-  }
-  return std::nullopt;
+
+  std::vector<TriedProposal> tried = try_candidates(candidates.for_cause);
+  if (std::optional<ChangeList> design = best_with_progress(tried, Progress::fewer_violations)) return design;
+
+  tried.append_range(try_candidates(candidates.others));
+  if (std::optional<ChangeList> design = best_with_progress(tried, Progress::smaller_amount)) return design;
+
+  // The second attempt is the last one for this goal, so it also tries the candidates in combination.
+  if (failures_.is_in_second_attempt(failure_))
+    if (std::optional<ChangeList> design = all_together(tried)) return design;
+
+  tried.append_range(try_candidates(candidates.weaker));
+  return best_with_progress(tried, Progress::smaller_amount);
 }
 
-// Returns the candidates that are valid, with their effect on the failed run. None fails a more serious goal in it.
-std::vector<ChangeChoice::Option> ChangeChoice::try_candidates(const std::vector<Proposal>& candidates) {
-  std::vector<Option> options;
+// Repeats the failed run with each valid candidate. The result omits the candidates that break a more serious goal.
+std::vector<ChangeChoice::TriedProposal> ChangeChoice::try_candidates(const std::vector<Proposal>& candidates) {
+  const auto is_left_out = [&](const Change& change) { return left_out_.contains(change); };
+  std::vector<TriedProposal> tried;
   std::vector<ChangeList> designs;
   for (const Proposal& candidate : candidates) {
-    ChangeList design = present_;
-    bool is_left_out = false;
-    for (const Change& change : changes_of(candidate)) {
-      std::erase_if(design, [&](const Change& own) { return own == change || trials_.replaces(change, own); });
-      design.push_back(change);
-      is_left_out = is_left_out || left_out_.contains(change);
-    }
-    if (is_left_out || steps_.contains({present_, design}) || !trials_.is_valid(design)) continue;
+    if (std::ranges::any_of(changes_of(candidate), is_left_out)) continue;
+    ChangeList design = present_with(candidate);
+    if (was_offered(design) || !trials_.is_valid(design)) continue;
     proposals_[candidate.change] = candidate;
-    options.push_back({candidate, design});
+    tried.push_back({.proposal = candidate, .design = design});
     designs.push_back(std::move(design));
   }
   trials_.run(designs, {failure_.id});
-  std::erase_if(options, [&](const Option& option) { return breaks_earlier_goal(option.design); });
-  for (Option& option : options) option.left = trials_.shortfall(option.design, failure_.id, failure_.goal);
-  return options;
+  std::erase_if(tried, [&](const TriedProposal& candidate) { return breaks_more_serious_goal(candidate.design); });
+  for (TriedProposal& candidate : tried)
+    candidate.remaining = trials_.shortfall(candidate.design, failure_.id, failure_.goal);
+  return tried;
 }
 
-// Some changes help only together, such as two timeouts that delay the same records. This takes all options, if they
-// meet the goal. The search drops most of them later.
-std::optional<ChangeList> ChangeChoice::all_together(const std::vector<Option>& options) {
+// The changes of the proposal replace the present changes of the same keys.
+ChangeList ChangeChoice::present_with(const Proposal& proposal) const {
   ChangeList design = present_;
-  for (const Option& option : options) {
-    if (!option.proposal.conflicts.keys.empty()) continue;
-    ChangeList more = design;
-    for (const Change& change : changes_of(option.proposal)) {
-      const auto has_key = [&](const Change& own) { return own == change || trials_.replaces(change, own); };
-      if (std::ranges::none_of(more, has_key)) more.push_back(change);
-    }
-    if (trials_.is_valid(more)) design = std::move(more);
+  for (const Change& change : changes_of(proposal)) {
+    std::erase_if(design, [&](const Change& earlier) { return sets_same_key(change, earlier); });
+    design.push_back(change);
   }
-  trials_.run({design}, {failure_.id});
-  if (trials_.fails(design, failure_.id, failure_.goal) || breaks_earlier_goal(design) ||
-      steps_.contains({present_, design}))
-    return std::nullopt;
   return design;
 }
 
-// If several options meet the goal in the failed run, the other open failures of that goal decide among the best.
-ChangeList ChangeChoice::best_of(std::vector<Option> options) {
+// Some changes help only together, such as two timeouts that delay the same records. Returns the design with all
+// compatible candidates if it meets the goal. The search later drops the changes that are not needed.
+std::optional<ChangeList> ChangeChoice::all_together(const std::vector<TriedProposal>& tried) {
+  ChangeList design = present_;
+  for (const TriedProposal& candidate : tried) {
+    if (!candidate.proposal.conflicts.keys.empty()) continue;
+    ChangeList extended = design;
+    for (const Change& change : changes_of(candidate.proposal)) {
+      const auto has_key = [&](const Change& earlier) { return sets_same_key(change, earlier); };
+      if (std::ranges::none_of(extended, has_key)) extended.push_back(change);
+    }
+    if (trials_.is_valid(extended)) design = std::move(extended);
+  }
+  trials_.run({design}, {failure_.id});
+  if (trials_.fails(design, failure_.id, failure_.goal)) return std::nullopt;
+  if (breaks_more_serious_goal(design) || was_offered(design)) return std::nullopt;
+  return design;
+}
+
+std::optional<ChangeList> ChangeChoice::best_with_progress(std::vector<TriedProposal> tried, Progress required) {
+  const Shortfall before = trials_.shortfall(present_, failure_.id, failure_.goal);
+  std::erase_if(tried,
+                [&](const TriedProposal& candidate) { return !makes_progress(before, candidate.remaining, required); });
+  if (tried.empty()) return std::nullopt;
+  return best_of(std::move(tried));
+}
+
+bool ChangeChoice::makes_progress(const Shortfall& before, const Shortfall& after, Progress required) {
+  if (after.violations == 0) return true;
+  const std::int64_t five_percent = before.amount / 20;  // a smaller difference does not count
+  if (after.amount >= before.amount - five_percent) return false;
+  if (required == Progress::fewer_violations) return after.violations < before.violations;
+  return after.violations <= before.violations;
+}
+
+// If several candidates meet the goal in the failed run, the best few of them are finalists. All runs with an open
+// failure of the same goal then decide among the finalists.
+ChangeList ChangeChoice::best_of(std::vector<TriedProposal> helpful) {
   constexpr std::size_t kMostFinalists = 4;
-  rank(options, {failure_.id});
-  if (options.front().left.count > 0) return options.front().design;
-  std::erase_if(options, [](const Option& option) { return option.left.count > 0; });
-  options.resize(std::min(options.size(), kMostFinalists));
-  std::set<GoalFailure> similar = failures_.open;
-  std::erase_if(similar, [&](const GoalFailure& other) { return other.goal != failure_.goal; });
-  if (options.size() > 1) rank(options, runs_of(similar));
-  return options.front().design;
+  const auto misses_goal = [](const TriedProposal& candidate) { return candidate.remaining.violations > 0; };
+  sort_best_first(helpful, {failure_.id});
+  if (misses_goal(helpful.front())) return helpful.front().design;
+
+  std::vector<TriedProposal> finalists = std::move(helpful);
+  std::erase_if(finalists, misses_goal);
+  finalists.resize(std::min(finalists.size(), kMostFinalists));
+  std::set<GoalFailure> of_same_goal = failures_.open;
+  std::erase_if(of_same_goal, [&](const GoalFailure& other) { return other.goal != failure_.goal; });
+  if (finalists.size() > 1) sort_best_first(finalists, runs_of(of_same_goal));
+  return finalists.front().design;
 }
 
-// The best one removes the most failures of these runs for each of its changes. A workaround comes last among equal
-// ones, and a shorter recovery leaves more room for other seeds.
-void ChangeChoice::rank(std::vector<Option>& options, const std::vector<RunId>& ids) {
+// Measures the gain of each candidate in the runs `ids`, and sorts the candidates.
+void ChangeChoice::sort_best_first(std::vector<TriedProposal>& tried, const std::vector<RunId>& ids) {
   std::vector<ChangeList> designs{present_};
-  for (const Option& option : options) designs.push_back(option.design);
+  for (const TriedProposal& candidate : tried) designs.push_back(candidate.design);
   trials_.run(designs, ids);
-  for (Option& option : options) option.gain = failures_in(present_, ids) - failures_in(option.design, ids);
-  const auto order = [](const Option& option) {
-    const Proposal& proposal = option.proposal;
-    const std::int64_t gain_of_two_changes = option.gain * (proposal.prerequisite ? 1 : 2);
-    return std::tuple{option.left.count, -gain_of_two_changes, proposal.priority == ChangePriority::last,
-                      option.left.amount, proposal.priority};
+  for (TriedProposal& candidate : tried)
+    candidate.gain = failures_in(present_, ids) - failures_in(candidate.design, ids);
+
+  const auto sort_key = [](const TriedProposal& candidate) {
+    const Proposal& proposal = candidate.proposal;
+    const std::int64_t change_count = proposal.prerequisite ? 2 : 1;
+    const std::int64_t gain_per_two_changes = 2 * candidate.gain / change_count;  // this division has no remainder
+    const bool is_workaround = proposal.priority == ChangePriority::last;
+    // A smaller amount, such as a shorter recovery, leaves a larger margin for other seeds.
+    return std::tuple{candidate.remaining.violations, -gain_per_two_changes, is_workaround, candidate.remaining.amount,
+                      proposal.priority};
   };
-  stable_order(options, [&](const Option& a, const Option& b) { return order(a) < order(b); });
+  stable_order(tried, [&](const TriedProposal& a, const TriedProposal& b) { return sort_key(a) < sort_key(b); });
 }
 
-bool ChangeChoice::breaks_earlier_goal(const ChangeList& design) {
+bool ChangeChoice::sets_same_key(const Change& change, const Change& earlier) const {
+  return earlier == change || trials_.replaces(change, earlier);
+}
+
+// The goals with a lower index are more serious. Only the failed run is examined.
+bool ChangeChoice::breaks_more_serious_goal(const ChangeList& design) {
   for (std::size_t goal = 0; goal < failure_.goal; ++goal)
     if (trials_.fails(design, failure_.id, goal) && !trials_.fails(present_, failure_.id, goal)) return true;
   return false;
@@ -134,7 +164,7 @@ std::int64_t ChangeChoice::failures_in(const ChangeList& design, const std::vect
   std::int64_t count = 0;
   for (const RunId id : ids)
     for (std::size_t goal = 0; goal < trials_.design().goals.size(); ++goal)
-      count += trials_.fails(design, id, goal) ? 1 : 0;
+      if (trials_.fails(design, id, goal)) ++count;
   return count;
 }
 

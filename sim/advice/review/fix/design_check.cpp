@@ -5,89 +5,104 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::uint64_t kFurtherSeeds = 20;
+constexpr std::uint64_t kUsualFurtherSeedCount = 20;
 
 }  // namespace
 
-// Each change repeats these stages. The rows that have failed before are the most likely to fail, so they come first.
+// The search repeats this check after each repair, so the check should fail early. The rows that have failed before are
+// the most likely to fail again, so they come first.
 bool DesignCheck::confirms(const ChangeList& design) {
-  if (finds_failure(design, runs_of_failed_rows(first_seeds_))) return false;
+  const auto fails_in = [&](const std::vector<RunId>& ids) { return record_failures(design, ids); };
+  if (fails_in(runs_of_failed_rows(original_seeds_))) return false;
   add_new_seeds();
-  return !finds_failure(design, runs_of_failed_rows(seeds_)) && !finds_failure(design, all_runs(first_seeds_)) &&
-         !finds_failure(design, all_runs(seeds_)) && !finds_failure(design, further_runs(design));
+  if (fails_in(runs_of_failed_rows(seeds_of_all_rows()))) return false;
+  if (fails_in(all_runs(original_seeds_))) return false;
+  if (fails_in(all_runs(seeds_of_all_rows()))) return false;
+  return !fails_in(runs_with_further_seeds(design));
 }
 
 std::optional<FewerFurtherSeeds> DesignCheck::lack_of_seeds(const ChangeList& design) {
-  if (further_seeds() == kFurtherSeeds || slow_rows(design).empty()) return std::nullopt;
-  return FewerFurtherSeeds{further_seeds(), kFurtherSeeds};
+  if (further_seed_count() == kUsualFurtherSeedCount || slow_rows(design).empty()) return std::nullopt;
+  return FewerFurtherSeeds{.seeds = further_seed_count(), .usual = kUsualFurtherSeedCount};
 }
 
-// Lists one failure for each row and goal: that of the first seed, which needs the fewest baselines.
-bool DesignCheck::finds_failure(const ChangeList& design, const std::vector<RunId>& ids) {
+// Runs the design, and returns whether it has a failure. Each row and goal adds only the failure with the lowest seed,
+// because that seed needs the fewest baseline runs.
+bool DesignCheck::record_failures(const ChangeList& design, const std::vector<RunId>& ids) {
   trials_.run({design}, ids);
-  std::set<std::pair<std::size_t, std::size_t>> found;  // by fault and goal
+  std::set<std::pair<std::size_t, std::size_t>> found;  // pairs of a fault and a goal
   for (const RunId id : ids)
-    for (std::size_t goal = 0; goal < trials_.design().goals.size(); ++goal)
-      if (trials_.fails(design, id, goal) && !failures_.is_given_up(id.fault, goal) &&
-          found.emplace(id.fault, goal).second)
-        failures_.add({goal, id});
+    for (std::size_t goal = 0; goal < trials_.design().goals.size(); ++goal) {
+      if (!trials_.fails(design, id, goal) || failures_.is_given_up(id.fault, goal)) continue;
+      const bool is_lowest_seed = found.emplace(id.fault, goal).second;
+      if (is_lowest_seed) failures_.add({.goal = goal, .id = id});
+    }
   return !found.empty();
 }
 
 std::vector<RunId> DesignCheck::all_runs(SeedRange seeds) const {
+  const auto [first, last] = seeds;
   std::vector<RunId> ids;
   for (std::size_t fault = 0; fault < trials_.design().faults.size(); ++fault)
-    for (std::uint64_t i = 0; i <= seeds.second - seeds.first; ++i) ids.push_back({fault, seeds.first + i});
+    for (std::uint64_t offset = 0; offset <= last - first; ++offset)  // `last` can be UINT64_MAX
+      ids.push_back({.fault = fault, .seed = first + offset});
   return ids;
 }
 
 std::vector<RunId> DesignCheck::runs_of_failed_rows(SeedRange seeds) const {
+  std::set<std::size_t> failed_rows;
+  for (const GoalFailure& failure : failures_.seen()) failed_rows.insert(failure.id.fault);
   std::vector<RunId> ids = all_runs(seeds);
-  std::erase_if(ids, [&](RunId id) {
-    return std::ranges::none_of(failures_.seen(),
-                                [&](const GoalFailure& failure) { return failure.id.fault == id.fault; });
-  });
+  std::erase_if(ids, [&](RunId id) { return !failed_rows.contains(id.fault); });
   return ids;
 }
 
-// A recovery can take twice as long with another seed, for example if the fault also affects a coordinator. A row that
-// has used half of its time therefore gets further seeds.
-std::vector<RunId> DesignCheck::further_runs(const ChangeList& design) {
+std::vector<RunId> DesignCheck::runs_with_further_seeds(const ChangeList& design) {
   std::vector<RunId> ids;
-  const std::uint64_t count = std::min(further_seeds(), UINT64_MAX - seeds_.second);
+  const std::uint64_t count = std::min(further_seed_count(), UINT64_MAX - last_seed_);
   for (const std::size_t fault : slow_rows(design))
-    for (std::uint64_t i = 1; i <= count; ++i) ids.push_back({fault, seeds_.second + i});
+    for (std::uint64_t offset = 1; offset <= count; ++offset)
+      ids.push_back({.fault = fault, .seed = last_seed_ + offset});
   return ids;
 }
 
 std::set<std::size_t> DesignCheck::slow_rows(const ChangeList& design) {
+  // A recovery can take twice as long with another seed, for example if the fault also affects a coordinator.
+  constexpr Duration kLongestSafeRecovery = kRecoveryGoal / 2;
   const std::vector<ReviewGoal>& goals = trials_.design().goals;
   std::set<std::size_t> rows;
-  for (const RunId id : all_runs(seeds_))
+  for (const RunId id : all_runs(seeds_of_all_rows()))
     for (std::size_t goal = 0; goal < goals.size(); ++goal) {
       if (!goals[goal].applies_to(trials_.design().faults[id.fault]) || failures_.is_given_up(id.fault, goal)) continue;
-      const FigureValue* time = judged_figure(goals[goal], trials_.result(design, id).outcome.figures, {});
-      if (time != nullptr && Duration{time->amount} > kRecoveryGoal / 2) rows.insert(id.fault);
+      // Without the harms to records, the only figure that a goal judges is the recovery time.
+      const FigureValue* recovery = judged_figure(goals[goal], trials_.result(design, id).outcome.figures, {});
+      if (recovery != nullptr && Duration{recovery->amount} > kLongestSafeRecovery) rows.insert(id.fault);
     }
   return rows;
 }
 
-// The time of a run grows with its batches, so a design with many of them gets fewer seeds.
-std::uint64_t DesignCheck::further_seeds() const {
-  constexpr std::int64_t kMostBatches = 200'000;  // in the runs without a fault of all further seeds
-  const Baseline& first = trials_.original().baselines.begin()->second.front();
-  std::int64_t batches = 0;
-  for (const ObservedWork& producer : first.work.producers) batches += producer.records;
-  return std::min(kFurtherSeeds, static_cast<std::uint64_t>(kMostBatches / std::max<std::int64_t>(batches, 1)));
+// A run takes longer with more batches, so a design with many batches gets fewer further seeds. For example, 40,000
+// batches in a run without a fault allow 5 seeds.
+std::uint64_t DesignCheck::further_seed_count() const {
+  constexpr std::int64_t kMostBatchesOfAllSeeds = 200'000;
+  const auto& [first_cycle, baselines] = *trials_.original().baselines.begin();
+  std::int64_t batches_per_run = 0;
+  for (const ObservedWork& producer : baselines.front().work.producers)
+    batches_per_run += producer.records;  // for a producer, this member counts batches
+  const std::int64_t affordable = kMostBatchesOfAllSeeds / std::max<std::int64_t>(batches_per_run, 1);
+  return std::min(kUsualFurtherSeedCount, static_cast<std::uint64_t>(affordable));
 }
 
-// After the last seed that has guided the search, each row gets as many seeds again as a review has by default.
+// A seed has guided the search if it is an original seed, or if the search has repaired a failure with it. The last
+// such seed must be followed by as many new seeds as a review has by default. Further seeds do not count.
 void DesignCheck::add_new_seeds() {
-  std::uint64_t used = first_seeds_.second;
+  const auto [first_original, last_original] = original_seeds_;
+  std::uint64_t last_guiding = last_original;
   for (const GoalFailure& failure : failures_.seen())
-    if (!failures_.is_given_up(failure.id.fault, failure.goal) && failure.id.seed <= seeds_.second)
-      used = std::max(used, failure.id.seed);
-  seeds_.second = std::max(seeds_.second, used + std::min(trials_.design().seeds, UINT64_MAX - used));
+    if (!failures_.is_given_up(failure.id.fault, failure.goal) && !is_further_seed(failure.id.seed))
+      last_guiding = std::max(last_guiding, failure.id.seed);
+  const std::uint64_t new_seed_count = std::min(trials_.design().seeds, UINT64_MAX - last_guiding);
+  last_seed_ = std::max(last_seed_, last_guiding + new_seed_count);
 }
 
 }  // namespace kafkasim::sim

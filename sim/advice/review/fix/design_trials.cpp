@@ -9,34 +9,40 @@
 namespace kafkasim::sim {
 namespace {
 
-Shortfall shortfall_of(const ReviewedRun& run, const Design& design, std::size_t index) {
-  constexpr std::int64_t kLongest = Duration{1h}.count();  // it stands for "not recovered"
-  const ReviewGoal& goal = design.goals[index];
+Shortfall shortfall_of(const ReviewedRun& run, const Design& design, std::size_t goal_index) {
+  // The bound keeps the sum from overflowing, because "not recovered" is a very large time.
+  constexpr std::int64_t kLargestAmount = Duration{1h}.count();
+  const ReviewGoal& goal = design.goals[goal_index];
   Shortfall shortfall;
+
   for (const FailedCondition& failure : run.outcome.failures) {
-    if (failure.goal != index) continue;
-    ++shortfall.count;
-    shortfall.amount += std::clamp<std::int64_t>(failure.excess, 0, kLongest);
+    if (failure.goal != goal_index) continue;
+    ++shortfall.violations;
+    shortfall.amount += std::clamp<std::int64_t>(failure.excess, 0, kLargestAmount);
   }
+
+  const bool is_about_records = goal.kind < ReviewGoal::Kind::recovery;  // missing, duplicates or order
   for (const ReviewedHarm& harm : run.harms) {
-    if (goal.kind >= ReviewGoal::Kind::recovery || goal.harm() != harm.kind) continue;
-    ++shortfall.count;
+    if (!is_about_records || goal.harm() != harm.kind) continue;
+    ++shortfall.violations;
     shortfall.amount += harm.value.amount;
   }
+
   if (!goal.is_about_recovery()) return shortfall;
-  const bool fails = shortfall.count > 0;
+  // Each client that recovers late is a violation, so a change that helps only one client counts as progress.
+  const bool goal_fails = shortfall.violations > 0;
   for (const FigureValue& value : run.outcome.figures) {
     if (value.figure != Figure::recovery) continue;
-    if (fails && Duration{value.amount} > kRecoveryGoal) ++shortfall.count;
-    shortfall.amount += std::min(value.amount, kLongest);
+    if (goal_fails && Duration{value.amount} > kRecoveryGoal) ++shortfall.violations;
+    shortfall.amount += std::min(value.amount, kLargestAmount);
   }
   return shortfall;
 }
 
 // Returns nothing if the scenario or its key `review` is invalid.
 std::optional<Review> load_design(ReviewSource source, const std::string& variant) {
-  for (Scenario& scenario :
-       load_scenario(source.file, source.text, {source.overrides, std::nullopt, {variant}}).scenarios)
+  auto loaded = load_scenario(source.file, source.text, {.overrides = source.overrides, .variants = {variant}});
+  for (Scenario& scenario : loaded.scenarios)
     if (scenario.variant == variant) source.variants.push_back(std::make_shared<const Scenario>(std::move(scenario)));
   if (source.variants.empty()) return std::nullopt;
   Diagnostics ignored;
@@ -46,8 +52,9 @@ std::optional<Review> load_design(ReviewSource source, const std::string& varian
 }  // namespace
 
 FixRunner simulating_runner(const JudgeHost& host) {
-  return {[&host](const std::vector<WantedRun>& wanted) { run_wanted(wanted, host); },
-          [&host](const WantedRun& failed, std::size_t goal) { return fix_candidates(failed, goal, host); }};
+  return {
+      .run = [&host](const std::vector<WantedRun>& wanted) { run_wanted(wanted, host); },
+      .candidates = [&host](const WantedRun& failed, std::size_t goal) { return fix_candidates(failed, goal, host); }};
 }
 
 ChangeList all_but(ChangeList changes, const Change& removed) {
@@ -60,7 +67,10 @@ Review* DesignTrials::review_of(const ChangeList& changes) {
   const auto [known, is_new] = reviews_.try_emplace(changes);
   std::optional<Review>& review = known->second;
   if (is_new)
-    review = load_design({original_.source.file, original_.source.text, overrides_with(changes), {}},
+    review = load_design({.file = original_.source.file,
+                          .text = original_.source.text,
+                          .overrides = overrides_with(changes),
+                          .variants = {}},
                          design().scenario->variant);
   if (!review) return nullptr;
   INVARIANT(review->designs.front().rows.size() == design().faults.size(), "a change keeps the faults");
@@ -75,7 +85,7 @@ bool DesignTrials::replaces(const Change& change, const Change& earlier) const {
 Overrides DesignTrials::overrides_with(const ChangeList& changes) const {
   Overrides overrides = original_.source.overrides;
   for (const Change& change : changes)
-    std::erase_if(overrides.changes, [&](const Change& own) { return replaces(change, own); });
+    std::erase_if(overrides.changes, [&](const Change& earlier) { return replaces(change, earlier); });
   for (const Change& change : changes) overrides.add(with_shortest_key(design().tree, change));
   return overrides;
 }
@@ -100,11 +110,12 @@ const ReviewedRun& DesignTrials::result(const ChangeList& changes, RunId id) {
 
 Shortfall DesignTrials::shortfall(const ChangeList& changes, RunId id, std::size_t goal) {
   const ReviewedRun& run = result(changes, id);
-  const ReviewRow& row = original().rows[id.fault];
-  const bool was_tested = row.not_applicable.empty() && row.untested().empty();
-  const bool is_no_test =
-      (!run.plan.untested.empty() || !run.plan.not_applicable.empty()) && run.outcome.failures.empty();
-  return was_tested && is_no_test ? Shortfall{1, INT64_MAX} : shortfall_of(run, design(), goal);
+  const ReviewRow& original_row = original().rows[id.fault];
+  const bool original_tests_fault = original_row.not_applicable.empty() && original_row.untested().empty();
+  const bool run_tests_fault = run.plan.not_applicable.empty() && run.plan.untested.empty();
+  const bool avoids_test = original_tests_fault && !run_tests_fault;
+  if (avoids_test && run.outcome.failures.empty()) return {.violations = 1, .amount = INT64_MAX};
+  return shortfall_of(run, design(), goal);
 }
 
 FixCandidates DesignTrials::candidates(const ChangeList& changes, RunId id, std::size_t goal) {

@@ -28,10 +28,10 @@ bool FailureList::is_given_up(std::size_t fault, std::size_t goal) const {
     const Attempt state = state_of(row, goal);
     return state != Attempt::first && state != Attempt::second;
   };
-  // A row with a fault has only the harms to records that its fault adds. Any other failure without a fault is in all
-  // rows.
-  const bool is_in_all_rows = design_.goals[goal].kind >= ReviewGoal::Kind::recovery;
-  return has_failed(fault) || (is_in_all_rows && has_failed(kRowWithoutFault));
+  // The goals before `recovery` are about harm to records, and a row counts only the harm that its fault adds. Any
+  // other goal that fails without a fault also fails in all other rows.
+  const bool spreads_to_all_rows = design_.goals[goal].kind >= ReviewGoal::Kind::recovery;
+  return has_failed(fault) || (spreads_to_all_rows && has_failed(kRowWithoutFault));
 }
 
 bool FailureList::begin_second_attempt() {
@@ -45,7 +45,7 @@ bool FailureList::begin_second_attempt() {
 }
 
 bool FailureList::is_worth_a_change(std::size_t fault, std::size_t goal) const {
-  return !is_given_up(fault, goal) || state_of(fault, goal) == Attempt::met_in_part;
+  return !is_given_up(fault, goal) || state_of(fault, goal) == Attempt::second_failed_keeping_changes;
 }
 
 FailureList::Attempt FailureList::state_of(std::size_t fault, std::size_t goal) const {

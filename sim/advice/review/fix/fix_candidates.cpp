@@ -17,15 +17,17 @@
 namespace kafkasim::sim {
 namespace {
 
-// The time of a rebalance listener belongs to the load too. A change of all groups would give a goal other records to
-// judge.
+// Whether the change alters the faults or the load, and not the design that has to withstand them.
 bool changes_the_test(const Change& change) {
   const KeyPath& path = change.path();
-  const Option* option = path.option();
+  const bool is_in_timeline = path.owner().kind == KeyOwner::Kind::entry;
+  const bool sets_load = path.option() != nullptr && path.option()->role == KeyRole::load;
+  // The time that a rebalance listener takes is a part of the load.
   const bool removes_listener_time =
       (path.key() == "on.revoked" || path.key() == "on.assigned") && change.yaml() == "0s";
-  return path.owner().kind == KeyOwner::Kind::entry || (option != nullptr && option->role == KeyRole::load) ||
-         removes_listener_time || path == KeyPath{{}, "consumers"};
+  // With other groups, a goal would judge other records.
+  const bool replaces_all_groups = path == KeyPath{{}, "consumers"};
+  return is_in_timeline || sets_load || removes_listener_time || replaces_all_groups;
 }
 
 bool can_fail_goal(SymptomKind kind, const ReviewGoal& goal) {
@@ -36,21 +38,32 @@ bool can_fail_goal(SymptomKind kind, const ReviewGoal& goal) {
   return severity == SymptomSeverity::delay;
 }
 
-// The first symptom is the one that most likely fails the goal.
-std::vector<Symptom> symptoms_behind(const Result& result, const ReviewedRun& run, const Design& design,
-                                     std::size_t goal) {
+// The symptoms of the goal's failed conditions, as far as a change can prevent them.
+std::vector<Symptom> symptoms_of_failed_conditions(const Result& result, const ReviewedRun& run, std::size_t goal) {
   std::vector<Symptom> symptoms;
-  for (const FailedCondition& failure : run.outcome.failures)
-    for (std::size_t i = 0; i < result.expectations.size(); ++i)
-      if (failure.goal == goal && result.expectations[i].text == failure.condition)
-        if (Symptom symptom = expectation_symptom(result, i); !symptom.unrelated && !symptom.expects_more)
-          symptoms.push_back(std::move(symptom));
-  for (const bool fits : {true, false})
-    for (const Problem& problem : result.problems)
-      if (can_fail_goal(problem.kind, design.goals[goal]) == fits) symptoms.push_back(problem_symptom(result, problem));
+  for (const FailedCondition& failure : run.outcome.failures) {
+    if (failure.goal != goal) continue;
+    for (std::size_t i = 0; i < result.expectations.size(); ++i) {
+      if (result.expectations[i].text != failure.condition) continue;
+      Symptom symptom = expectation_symptom(result, i);
+      if (!symptom.unrelated && !symptom.expects_more) symptoms.push_back(std::move(symptom));
+    }
+  }
   return symptoms;
 }
 
+// Lists the symptoms of the run, beginning with the most likely reason for the failure of the goal.
+std::vector<Symptom> symptoms_behind(const Result& result, const ReviewedRun& run, const Design& design,
+                                     std::size_t goal) {
+  std::vector<Symptom> symptoms = symptoms_of_failed_conditions(result, run, goal);
+  for (const Problem& problem : result.problems)
+    if (can_fail_goal(problem.kind, design.goals[goal])) symptoms.push_back(problem_symptom(result, problem));
+  for (const Problem& problem : result.problems)
+    if (!can_fail_goal(problem.kind, design.goals[goal])) symptoms.push_back(problem_symptom(result, problem));
+  return symptoms;
+}
+
+// Runs the scenario with its analysis as a single job of the host, which can interrupt the run.
 Result explained_run(const ScenarioPtr& scenario, const JudgeHost& host) {
   std::optional<Result> result;
   const RunWatch watch{.go_on = [&](std::uint64_t, Instant now) { return host.go_on(now); }};
@@ -58,24 +71,31 @@ Result explained_run(const ScenarioPtr& scenario, const JudgeHost& host) {
   return std::move(result).value();
 }
 
-// Sorts proposals into the lists, each one once.
+// Collects the candidates without duplicates. A proposal that weakens a guarantee always goes to the list `weaker`.
 class CandidateLists {
  public:
-  void add(std::vector<Proposal>& list, std::vector<Proposal> proposals) {
+  void add_for_cause(std::vector<Proposal> proposals) { add_to(lists_.for_cause, std::move(proposals)); }
+  void add_others(std::vector<Proposal> proposals) { add_to(lists_.others, std::move(proposals)); }
+  bool has_any_for_cause() const { return !lists_.for_cause.empty(); }
+  FixCandidates take() { return std::move(lists_); }
+
+ private:
+  void add_to(std::vector<Proposal>& list, std::vector<Proposal> proposals) {
     for (Proposal& proposal : proposals) {
       if (!proposal.prerequisite) proposal.prerequisite = proposal.conflicts.removal();
-      const bool alters_test =
-          changes_the_test(proposal.change) || (proposal.prerequisite && changes_the_test(*proposal.prerequisite));
-      if (proposal.is_already_set || alters_test || !known_.emplace(proposal.change, proposal.prerequisite).second)
-        continue;
-      (proposal.weakens_guarantee() ? lists.weaker : list).push_back(std::move(proposal));
+      if (proposal.is_already_set || changes_the_test(proposal.change)) continue;
+      if (proposal.prerequisite && changes_the_test(*proposal.prerequisite)) continue;
+      const bool is_new = known_.emplace(proposal.change, proposal.prerequisite).second;
+      if (!is_new) continue;
+      if (proposal.weakens_guarantee())
+        lists_.weaker.push_back(std::move(proposal));
+      else
+        list.push_back(std::move(proposal));
     }
   }
 
-  FixCandidates lists;
-
- private:
-  std::set<std::pair<Change, std::optional<Change>>> known_;
+  FixCandidates lists_;
+  std::set<std::pair<Change, std::optional<Change>>> known_;  // pairs of a change and its prerequisite
 };
 
 }  // namespace
@@ -85,22 +105,27 @@ FixCandidates fix_candidates(const WantedRun& failed, std::size_t goal, const Ju
   const Result result = explained_run(scenario, host);
   const DesignReview& reviewed = failed.review->designs[failed.design];
   CandidateLists candidates;
-  auto& [for_cause, others, weaker] = candidates.lists;
-  if (reviewed.design.faults[failed.id.fault].meets == ReviewFault::Subject::rack)
-    candidates.add(for_cause, quorum_changes(scenario->cluster));
+  const bool is_rack_fault = reviewed.design.faults[failed.id.fault].meets == ReviewFault::Subject::rack;
+  if (is_rack_fault) candidates.add_for_cause(quorum_changes(scenario->cluster));
+
   for (const Symptom& asked : symptoms_behind(result, reviewed.runs.at(failed.id), reviewed.design, goal)) {
     const Answer answer = explain(result, asked);
     const Symptom& symptom = answer.symptom;
     const FixSubject subject = fix_subject(*scenario, answer.finding, symptom);
-    const std::vector<Proposal> own = proposals_for(*scenario, answer.finding, symptom);
-    candidates.add(for_cause.empty() ? for_cause : others, own);
-    for (const Proposal& proposal : own) candidates.add(others, further_values(proposal, subject));
+    const std::vector<Proposal> for_finding = proposals_for(*scenario, answer.finding, symptom);
+    // The first finding that yields a candidate counts as the cause.
+    if (candidates.has_any_for_cause())
+      candidates.add_others(for_finding);
+    else
+      candidates.add_for_cause(for_finding);
+
+    for (const Proposal& proposal : for_finding) candidates.add_others(further_values(proposal, subject));
     for (const Finding& related : related_findings(answer.finding, symptom))
-      candidates.add(others, proposals_for(*scenario, related, symptom));
-    candidates.add(others, propose_all(usual_fixes(symptom.kind), subject));
-    candidates.add(others, resets_to_defaults(symptom, *scenario));
+      candidates.add_others(proposals_for(*scenario, related, symptom));
+    candidates.add_others(propose_all(usual_fixes(symptom.kind), subject));
+    candidates.add_others(resets_to_defaults(symptom, *scenario));
   }
-  return std::move(candidates.lists);
+  return candidates.take();
 }
 
 }  // namespace kafkasim::sim

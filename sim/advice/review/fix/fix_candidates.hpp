@@ -9,14 +9,14 @@
 
 namespace kafkasim::sim {
 
-/// The lists are in the order in which they are worth their runs. No change alters a fault or the load.
+/// The search tries the lists in this order. No candidate alters a fault or the load.
 struct FixCandidates {
-  std::vector<Proposal> for_cause{};  // of the failure
-  std::vector<Proposal> others{};     // for the run's other problems, the usual fixes and the defaults
-  std::vector<Proposal> weaker{};     // all that weaken a guarantee
+  std::vector<Proposal> for_cause{};  // the proposals for the most likely cause of the failure
+  std::vector<Proposal> others{};     // those for the run's other problems, the usual fixes, and resets to defaults
+  std::vector<Proposal> weaker{};     // the proposals that weaken a guarantee; the other two lists have none of them
 };
 
-/// Repeats the run with its analysis.
+/// Repeats the failed run with the full analysis, and collects the proposals for its problems.
 FixCandidates fix_candidates(const WantedRun& failed, std::size_t goal, const JudgeHost& host);
 
 }  // namespace kafkasim::sim

@@ -1,8 +1,14 @@
 // `review --fix`: searches for the fewest changes with which a design meets its goals.
 //
-// The search repairs the most serious failure, and repeats that until the failed runs that it knows pass. It then drops
-// each change that these runs do not need. A whole review and one with new seeds follow. Each new failure starts
-// the search again. All decisions depend only on the results of runs, and not on their order in time.
+// A failure is a goal that one run fails. A row is one fault of the review, with a run for each seed. The phases are:
+// 1. Repair: add a change for the most serious failure, until all known failures are repaired. If no change helps, give
+//    up that goal of that row.
+// 2. Second attempt: repair each goal that was given up once more, because the changes added since then may help.
+// 3. Drop each change that no known failure needs.
+// 4. Confirm: review the changed design. All rows get the original seeds and some new ones. The rows that recover
+//    slowly also get the following seeds, which are called further seeds. A new failure leads back to phase 1.
+//
+// All decisions depend only on the results of the runs, and not on the order in which the runs finish.
 #pragma once
 
 #include "sim/advice/review/fix/design_trials.hpp"
@@ -10,7 +16,7 @@
 
 namespace kafkasim::sim {
 
-/// `review` has one design, and its rows have the runs of these seeds.
+/// `review` must have one design, whose rows have been run with `seeds`.
 ReviewFix find_fix(Review& review, SeedRange seeds, const FixRunner& runner);
 
 }  // namespace kafkasim::sim

@@ -24,30 +24,32 @@ struct NoKnownNeed {};
 using ChangeNeed = std::variant<NoKnownNeed, NeededByAnotherChange, PreventedFailure>;
 
 struct FoundChange {
-  Change change;      // with its shortest key
-  Proposal proposal;  // has its risks; it is empty for a change that was only the prerequisite of another one
+  Change change;      // with the shortest form of its key
+  Proposal proposal;  // tells the risks; it is empty if the change was only the prerequisite of another change
   ChangeNeed need;
 };
 
-/// The search has not tried all changes.
+/// The search has used up its runs before it could try all candidates.
 struct RunLimitReached {};
 /// The search has taken a change back, because a row passes only without it.
 struct ChangeLeftOut {
-  Change change;  // with its shortest key
+  Change change;  // with the shortest form of its key
   std::size_t fault = 0, goal = 0;
-  bool fails_goal = true;  // otherwise the row is not tested with it
+  bool fails_goal = true;  // false if the change prevents the test of the fault instead
 };
-/// The design has so many batches that the slow recoveries had fewer further seeds than usual.
+/// The rows that recover slowly are checked with more seeds than the other rows. This design sends so many batches that
+/// there were fewer of these further seeds than usual.
 struct FewerFurtherSeeds {
   std::uint64_t seeds = 0, usual = 0;
 };
+/// A reason why the result may be incomplete.
 using SearchLimit = std::variant<RunLimitReached, ChangeLeftOut, FewerFurtherSeeds>;
 
 struct ReviewFix {
   std::vector<FoundChange> changes{};
   SeedRange seeds{};                  // of the final review
-  Review changed{};                   // that review; its source has all overrides of the changed design
-  std::vector<SearchLimit> limits{};  // in the order in which the search has met them
+  Review changed{};                   // the final review; its source has all overrides of the changed design
+  std::vector<SearchLimit> limits{};  // in the order in which they occurred
 };
 
 }  // namespace kafkasim::sim
