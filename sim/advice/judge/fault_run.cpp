@@ -99,7 +99,7 @@ std::vector<FailedCondition> failed_goal_conditions(const Scenario& variant, con
                           .condition = check.text,
                           .measured = measured,
                           .cause = explains ? failure_cause(variant, result, i) : "",
-                          .excess = value_above_bound(check),
+                          .bounded_value = value_above_bound(check),
                           .parsed = check.condition});
   }
   return failures;

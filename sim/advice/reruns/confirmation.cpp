@@ -124,15 +124,15 @@ void try_extra_seeds(Reruns& reruns, const std::vector<Remedy*>& helpful, Affect
 
 // Lets idle threads begin the reruns of step 2, while the next changes get their first verdicts.
 void prefetch_confirming_reruns(Reruns& reruns, const Remedy& remedy) {
-  if (const std::optional<Rerun> longer = longer_rerun(reruns, remedy)) reruns.expect({*longer});
-  reruns.expect(reruns_with_other_targets(reruns, remedy.proposal));
+  if (const std::optional<Rerun> longer = longer_rerun(reruns, remedy)) reruns.prefetch({*longer});
+  reruns.prefetch(reruns_with_other_targets(reruns, remedy.proposal));
 }
 
 std::vector<Remedy> first_verdicts(Reruns& reruns, const std::vector<Proposal>& proposals) {
   std::vector<Rerun> requests;
   for (const Proposal& proposal : proposals)
     if (!proposal.is_already_set) requests.push_back(reruns.with(proposal));
-  reruns.expect(requests);
+  reruns.prefetch(requests);
   std::vector<Remedy> remedies;
   for (const Proposal& proposal : proposals) {
     const WhatIfRun* after = proposal.is_already_set ? nullptr : reruns.get(reruns.with(proposal));

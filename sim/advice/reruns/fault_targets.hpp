@@ -6,7 +6,6 @@
 #include <set>
 #include <string>
 
-#include "sim/advice/reruns/target_shifts.hpp"
 #include "sim/advice/symptoms/symptom.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 

@@ -74,7 +74,7 @@ Remedy combined_remedy(Remedy whole, const Remedy& focused) {
 
 }  // namespace
 
-void expect_first_change(Reruns& whole) {
+void prefetch_first_change(Reruns& whole) {
   const Symptom& symptom = whole.symptom;
   for (const Proposal& proposal : proposals_for(*whole.scenario, symptom.finding.value_or(Finding{}), symptom)) {
     if (proposal.is_already_set || proposal.weakens_guarantee()) continue;
@@ -87,7 +87,7 @@ void expect_first_change(Reruns& whole) {
 std::unique_ptr<Reruns> focused_reruns(Reruns& whole) {
   if (!is_worth_focusing(whole)) return nullptr;
   // A whole run takes longer than several focused ones, so the first confirmation starts now.
-  if (!whole.plan.focus) expect_first_change(whole);
+  if (!whole.plan.focus) prefetch_first_change(whole);
 
   // Run the baseline. An empty list of pauses lets the run choose its pauses.
   const Result& original = *whole.before;

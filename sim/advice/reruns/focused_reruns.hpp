@@ -21,7 +21,7 @@ inline constexpr Duration kLongRunTime = std::chrono::minutes{3};
 
 /// Prefetches the whole run that step 2 is most likely to need. It tests the first proposed change that is not already
 /// set and that weakens no guarantee.
-void expect_first_change(Reruns& whole);
+void prefetch_first_change(Reruns& whole);
 
 /// Step 1. Makes a focused run without a change, called the baseline, and returns a Reruns object that compares its
 /// reruns with this baseline. These reruns pause the load only where the baseline did. The function also chooses the

@@ -26,8 +26,7 @@ Instant begin_of_wait(const Scenario& scenario, const Result& result, const Symp
 
   const Instant first_fault = first_disturbance(scenario, result);
   const bool is_percentile = finding.scope == Finding::Scope::median || finding.scope == Finding::Scope::p99;
-  if (first_fault <= finding.to) return first_fault;
-  if (is_percentile && first_fault != kNever) return first_fault;
+  if (first_fault != kNever && (first_fault <= finding.to || is_percentile)) return first_fault;
 
   // From here on, no fault precedes the problem.
   // If a group's start-up has no visible effect, the longest wait in the summary covers all records. A rerun must then

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "sim/advice/reruns/fault_targets.hpp"
+#include "sim/advice/reruns/target_shifts.hpp"
 #include "sim/present/stored/stored_scenario.hpp"
 #include "sim/scenario/change/key_values.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
@@ -48,7 +49,7 @@ void limit_seeds_and_targets(WhatIfPlan& plan, SearchBudget& budget, const Resul
   constexpr std::size_t kCandidatesPerSeed = 3;  // not every seed shows the symptom
   const auto seeds = static_cast<std::size_t>(budget.total / work_of(original) / kRunsPerSeed);
   if (seeds >= plan.extra_seeds) return;
-  budget.has_shortened = true;
+  budget.has_cut_search = true;
   plan.extra_seeds = seeds;
   plan.other_targets = kFewestTargets + kTargetsPerSeed * seeds;
   if (seeds > 0) plan.extra_seed_range = {plan.seed + 1, plan.seed + kCandidatesPerSeed * seeds};
@@ -60,7 +61,7 @@ std::size_t WhatIfPlan::affordable(std::size_t wanted, const Result& original) c
   if (budget == nullptr) return wanted;
   const std::int64_t work_left = std::max<std::int64_t>(0, budget->total - budget->spent);
   const auto runs = static_cast<std::size_t>(work_left / work_of(original));
-  if (runs < wanted) budget->has_shortened = true;
+  if (runs < wanted) budget->has_cut_search = true;
   return std::min(runs, wanted);
 }
 

@@ -39,7 +39,7 @@ struct WhatIfPlan {
   ScenarioRunner run = run_what_if;
 
   /// How many of the `wanted` reruns the rest of the budget allows, if each takes as much work as `original`. If it
-  /// allows fewer than wanted, the function sets SearchBudget::has_shortened.
+  /// allows fewer than wanted, the function sets SearchBudget::has_cut_search.
   std::size_t affordable(std::size_t wanted, const Result& original) const;
 };
 

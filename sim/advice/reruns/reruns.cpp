@@ -65,11 +65,11 @@ std::vector<const WhatIfRun*> Reruns::get_all(const std::vector<Rerun>& reruns) 
   return results;
 }
 
-void Reruns::expect(const std::vector<Rerun>& reruns) {
+void Reruns::prefetch(const std::vector<Rerun>& reruns) {
   const bool has_spare_thread = plan.jobs > 1;
   const bool is_measurable = !possible_metrics_.empty() || symptom.expectation;
   if (!has_spare_thread || !is_measurable) return;
-  for (const Rerun& rerun : reruns) start(rerun, budget_of(rerun), TaskPool::Urgency::expected);
+  for (const Rerun& rerun : reruns) start(rerun, budget_of(rerun), TaskPool::Urgency::prefetched);
 }
 
 // This function does not use get(), because the search budget neither limits this rerun nor is charged for it here.

@@ -40,7 +40,7 @@ class Reruns {
   std::vector<const WhatIfRun*> get_all(const std::vector<Rerun>& reruns);
   const WhatIfRun* get(const Rerun& rerun) { return get_all({rerun}).front(); }
   /// Prefetches: idle threads begin these reruns. The search budget is charged only when get_all() asks for them.
-  void expect(const std::vector<Rerun>& reruns);
+  void prefetch(const std::vector<Rerun>& reruns);
   /// Chooses the symptom's metric, using the rerun without a change. Each rerun measures all possible metrics, so other
   /// reruns can start before this choice.
   void choose_metric();

@@ -42,7 +42,7 @@ inline std::int64_t work_of(const Result& run) {
 /// The work that the reruns of one search may take. It counts no real time, so the search is deterministic.
 struct SearchBudget {
   std::int64_t total = 0, spent = 0;
-  bool has_shortened = false;  // a change, a fault or a seed was left untested
+  bool has_cut_search = false;  // a change, a fault or a seed was left untested
 };
 
 }  // namespace kafkasim::sim

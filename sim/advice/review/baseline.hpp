@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/advice/review/design.hpp"
+#include "sim/advice/review/design/design.hpp"
 #include "sim/advice/review/reviewed_run.hpp"
 #include "sim/advice/review/work_observer.hpp"
 

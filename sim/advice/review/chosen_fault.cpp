@@ -20,15 +20,15 @@ std::optional<std::size_t> fault_index(const Design& design, const std::string& 
 // The chosen seed applies to all designs, so each design runs as many seeds as the design with the most.
 SeedRange seeds_of_all_designs(const Review& review) {
   std::uint64_t last = 1;
-  for (const DesignReview& reviewed : review.designs) last = std::max(last, reviewed.design.seeds);
+  for (const DesignReview& reviewed : review.designs) last = std::max(last, reviewed.design.default_seed_count);
   return {1, last};
 }
 
 // Whether the plan of the fault depends on the results of runs with that fault, in any design.
-bool any_needs_trials(const Review& review, const std::string& name) {
+bool any_runs_several_plans(const Review& review, const std::string& name) {
   return std::ranges::any_of(review.designs, [&](const DesignReview& reviewed) {
     const std::optional<std::size_t> fault = fault_index(reviewed.design, name);
-    return fault && needs_trials(reviewed.design.faults[*fault]);
+    return fault && runs_several_plans(reviewed.design.faults[*fault]);
   });
 }
 
@@ -71,7 +71,7 @@ ChosenFault choose_fault_run(Review review, const std::string& fault, std::optio
   const std::string name = known_fault_name(review, fault);
   if (seed == 0) throw OutputError{"--seed: the runs of a review have the seeds 1, 2, 3 and so on"};
   // With a given seed, the plan of most faults follows from the runs without a fault, so only those are needed.
-  const bool needs_runs_with_fault = !seed || any_needs_trials(review, name);
+  const bool needs_runs_with_fault = !seed || any_runs_several_plans(review, name);
   const std::string row_to_run = needs_runs_with_fault ? name : std::string{kNoFault};
   const SeedRange seeds = seed ? SeedRange{*seed, *seed} : seeds_of_all_designs(review);
   run_rows(review, seeds, row_to_run, host);

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/advice/review/design.hpp"
+#include "sim/advice/review/design/design.hpp"
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {

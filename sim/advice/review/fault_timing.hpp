@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "sim/advice/review/design.hpp"
+#include "sim/advice/review/design/design.hpp"
 #include "sim/advice/review/work_observer.hpp"
 
 namespace kafkasim::sim {

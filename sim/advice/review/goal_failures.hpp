@@ -4,7 +4,7 @@
 
 #include <span>
 
-#include "sim/advice/review/review_goals.hpp"
+#include "sim/advice/review/design/review_goals.hpp"
 
 namespace kafkasim::sim {
 

@@ -64,7 +64,7 @@ class FaultLeaderChooser {
   bool fails_rack() const { return fault_.meets == ReviewFault::Subject::rack; }
 
   // Whether the run is the last one that a row has by default.
-  bool is_last_run(std::size_t run) const { return run + 1 == design_.seeds; }
+  bool is_last_run(std::size_t run) const { return run + 1 == design_.default_seed_count; }
 
   const std::string& location_of(const ObservedWork& partition) const {
     return fails_rack() ? partition.leader_rack : partition.leader;

@@ -16,7 +16,7 @@ ReviewOutcome run_review(Review pending, const ReviewChoice& choice, const Judge
     run_rows(review, choice.seeds, only_fault, host);
     if (rows_are_known) rows_are_known(review);
     if (choice.searches_fix) {
-      const SeedRange seeds = choice.seeds.value_or(SeedRange{1, review.designs.front().design.seeds});
+      const SeedRange seeds = choice.seeds.value_or(SeedRange{1, review.designs.front().design.default_seed_count});
       outcome.fix = find_fix(review, seeds, simulating_runner(host));
     }
   } catch (const RunStopped& stopped) {

@@ -13,7 +13,7 @@
 namespace kafkasim::sim {
 
 struct ReviewChoice {
-  std::optional<SeedRange> seeds{};  // the default is 1 to Design::seeds
+  std::optional<SeedRange> seeds{};  // the default is 1 to Design::default_seed_count
   std::string fault{};               // run only this row and the one without a fault; empty means all
   bool searches_fix = false;         // search for changes that meet the goals; the review must have one design
 };

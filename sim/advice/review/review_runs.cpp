@@ -17,7 +17,7 @@ namespace {
 
 DesignReview& reviewed_in(const WantedRun& wanted) { return wanted.review->designs[wanted.design]; }
 
-// The seeds form cycles of Design::cycle seeds. With cycles of 3, seed 5 has the index 1 in the cycle with the
+// The seeds form cycles of Design::cycle_length seeds. With cycles of 3, seed 5 has the index 1 in the cycle with the
 // number 1.
 struct CyclePosition {
   std::uint64_t number = 0;
@@ -25,7 +25,7 @@ struct CyclePosition {
 };
 
 CyclePosition cycle_position_of(const WantedRun& wanted) {
-  const std::uint64_t length = reviewed_in(wanted).design.cycle;
+  const std::uint64_t length = reviewed_in(wanted).design.cycle_length;
   const std::uint64_t earlier_seeds = wanted.id.seed - 1;
   return {.number = earlier_seeds / length, .index = static_cast<std::size_t>(earlier_seeds % length)};
 }
@@ -50,7 +50,7 @@ RowRequest request_of(const WantedRun& wanted) {
 // Adds empty baselines for the run's cycle, so that parallel runs can store theirs without changing a container.
 void reserve_cycle(const WantedRun& wanted) {
   DesignReview& reviewed = reviewed_in(wanted);
-  reviewed.baselines[cycle_position_of(wanted).number].resize(static_cast<std::size_t>(reviewed.design.cycle));
+  reviewed.baselines[cycle_position_of(wanted).number].resize(static_cast<std::size_t>(reviewed.design.cycle_length));
 }
 
 // The target of a run depends on the earlier seeds of its cycle, so their baselines are needed too.
@@ -75,7 +75,7 @@ void run_baselines(const std::vector<WantedRun>& wanted, const JudgeHost& host) 
 }
 
 SeedRange seeds_or_default(std::optional<SeedRange> seeds, const Design& design) {
-  return seeds.value_or(SeedRange{1, design.seeds});
+  return seeds.value_or(SeedRange{1, design.default_seed_count});
 }
 
 // The runs have the order of the table's rows, so that an interrupted review has whole rows.

@@ -35,7 +35,7 @@ Scenario scenario_of_run(const WantedRun& run);
 FaultPlan plan_of_run(const WantedRun& wanted);
 
 /// Runs the row of `only_fault` and the row without a fault. If `only_fault` is empty, all rows run. The default seeds
-/// are 1 to Design::seeds. If the host throws, the review keeps the finished rows.
+/// are 1 to Design::default_seed_count. If the host throws, the review keeps the finished rows.
 void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string& only_fault, const JudgeHost& host);
 
 /// The name of the fault that `given` means: the name of a fault of any design, or the label of a fault under

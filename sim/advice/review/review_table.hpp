@@ -53,7 +53,8 @@ struct DesignReview {
   Design design;
   std::vector<ReviewRow> rows{};        // one for each of design.faults
   std::map<RunId, ReviewedRun> runs{};  // all runs that were requested so far
-  /// The runs without a fault. The seeds form cycles of Design::cycle seeds, and the key is the cycle's number from 0.
+  /// The runs without a fault. The seeds form cycles of Design::cycle_length seeds, and the key is the cycle's number
+  /// from 0.
   std::map<std::uint64_t, std::vector<Baseline>> baselines{};
 
   /// Makes the rows from the runs with these seeds. A row that lacks the run of a seed is pending.

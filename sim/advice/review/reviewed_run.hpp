@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/advice/judge/fault_run.hpp"
-#include "sim/advice/review/record_harms.hpp"
+#include "sim/advice/review/design/record_harms.hpp"
 #include "sim/scenario/change/change.hpp"
 
 namespace kafkasim::sim {

@@ -137,13 +137,13 @@ ReviewedRun run_with_fault(const RowRequest& request, std::span<const Baseline> 
   return run;
 }
 
-bool needs_trials(const ReviewFault& fault) {
+bool runs_several_plans(const ReviewFault& fault) {
   return fault.tries_each_step || fault.kind == ReviewFault::Kind::own_timeline;
 }
 
 FaultPlan plan_from_baselines(const RowRequest& request, std::span<const Baseline> cycle) {
   const ReviewFault& fault = request.requested_fault();
-  INVARIANT(!needs_trials(fault), "the plan of this fault follows from the baselines");
+  INVARIANT(!runs_several_plans(fault), "the plan of this fault follows from the baselines");
   if (fault.kind == ReviewFault::Kind::none) return cycle.back().run.plan;
   return plan_fault(request.design, fault, cycle.back(), choose_fault_targets(request.design, fault, cycle));
 }

@@ -29,12 +29,12 @@ Scenario load_plan(const RowRequest& request, const FaultPlan& plan);
 /// client does not start.
 Baseline run_baseline(const RowRequest& request, const JudgeHost& host);
 
-/// The seeds form cycles of Design::cycle seeds, in which each run gets another target. `cycle` has the baselines from
-/// the first seed of the cycle to the seed of this run.
+/// The seeds form cycles of Design::cycle_length seeds, in which each run gets another target. `cycle` has the
+/// baselines from the first seed of the cycle to the seed of this run.
 ReviewedRun run_with_fault(const RowRequest& request, std::span<const Baseline> cycle, const JudgeHost& host);
 
 /// Whether run_with_fault() runs several plans of this fault and keeps one, so that the plan is known only afterwards.
-bool needs_trials(const ReviewFault& fault);
+bool runs_several_plans(const ReviewFault& fault);
 /// The plan of any other fault, which needs no further run. `cycle` is as in run_with_fault().
 FaultPlan plan_from_baselines(const RowRequest& request, std::span<const Baseline> cycle);
 

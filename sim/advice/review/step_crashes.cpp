@@ -73,6 +73,7 @@ ReviewedRun merge_into_worse_run(ReviewedRun kept, ReviewedRun other) {
   for (FailedCondition& failure : other.outcome.failures) {
     if (kept.fails(failure.goal)) continue;
     failure.measured += " That run has the timeline " + other.plan.timeline + ".";
+    if (kept.plan.assumption.empty()) kept.plan.assumption = other.plan.assumption;
     kept.outcome.failures.push_back(std::move(failure));
   }
   return kept;

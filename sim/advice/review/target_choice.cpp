@@ -184,7 +184,7 @@ class TargetChooser {
   }
 
   // The text is empty if the producer's rate is not fixed.
-  static std::string doubled_rate(const ProducerSpec& producer) { return rate_text(producer.rate, 2); }
+  static std::string doubled_rate(const ProducerSpec& producer) { return scenario_rate_text(producer.rate, 2); }
 
   bool applies_to(const ProducerSpec& producer) const {
     const bool sends_by_itself = producer.rate.kind != RateSpec::Kind::none && !producer.manual_start;

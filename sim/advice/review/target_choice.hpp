@@ -1,7 +1,7 @@
 // Chooses the targets of a fault in one run of a review, and the time at which the fault begins for each target.
 //
-// The seeds of a review form cycles of Design::cycle runs. The first run of a cycle takes the busiest target, and each
-// later run takes another one if there is one. A baseline is the run without a fault that has the same seed.
+// The seeds of a review form cycles of Design::cycle_length runs. The first run of a cycle takes the busiest target,
+// and each later run takes another one if there is one. A baseline is the run without a fault that has the same seed.
 #pragma once
 
 #include <map>

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/advice/judge/measured_text.hpp"
-#include "sim/advice/review/goal_conditions.hpp"
+#include "sim/advice/review/design/goal_conditions.hpp"
 
 namespace kafkasim::sim {
 namespace {

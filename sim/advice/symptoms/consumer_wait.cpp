@@ -65,7 +65,7 @@ std::optional<GroupWait> wait_grown_by(const Result& before, const Result& after
 
 }  // namespace
 
-std::optional<GroupWait> longer_wait_of(const Result& before, const Result& after, const std::string& group) {
+std::optional<GroupWait> longer_wait_of_group(const Result& before, const Result& after, const std::string& group) {
   constexpr int kToleratedPercent = 10;
   return wait_grown_by(before, after, group, kToleratedPercent);
 }
@@ -73,7 +73,7 @@ std::optional<GroupWait> longer_wait_of(const Result& before, const Result& afte
 std::optional<GroupWait> longer_wait(const Result& before, const Result& after, const std::string& client) {
   constexpr int kToleratedPercent = 25;
   const bool is_group = find_figures(before.delivery, client) != nullptr;
-  if (is_group) return longer_wait_of(before, after, client);
+  if (is_group) return longer_wait_of_group(before, after, client);
   for (const auto& [group, figures] : before.delivery)
     if (std::optional<GroupWait> wait = wait_grown_by(before, after, group, kToleratedPercent)) return wait;
   return std::nullopt;

@@ -19,7 +19,7 @@ struct GroupWait {
 };
 
 /// The wait of this group, if the change makes it longer by more than a tenth and 250 ms.
-std::optional<GroupWait> longer_wait_of(const Result& before, const Result& after, const std::string& group);
+std::optional<GroupWait> longer_wait_of_group(const Result& before, const Result& after, const std::string& group);
 
 /// The wait that the change lengthens. If `client` is a group, only its own wait counts. Otherwise the wait of any
 /// group counts that grows by more than a quarter.

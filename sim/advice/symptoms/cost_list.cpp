@@ -31,7 +31,7 @@ std::int64_t unprocessed_in_all_groups(const Result& result) {
 
 // Whether the group gets or processes its records later with the change.
 bool finishes_later(const Result& before, const Result& after, const std::string& group) {
-  if (longer_wait_of(before, after, group)) return true;
+  if (longer_wait_of_group(before, after, group)) return true;
   const StartUpFigures* original = find_figures(before.start_ups, group);
   const StartUpFigures* changed = find_figures(after.start_ups, group);
   if (original == nullptr || changed == nullptr) return false;

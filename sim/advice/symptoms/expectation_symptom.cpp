@@ -85,12 +85,18 @@ std::optional<bool> is_too_low(const Result& result, const ExpectationResult& ex
   return may_be_low;
 }
 
-// Whether a finding of another client can explain a metric that has the list `kinds`. Retained records belong to a
-// topic. A metric with a long list, such as `delivered`, also lacks the records that any producer lost or failed to
-// send.
-bool other_client_can_explain(SymptomKind kind, const std::vector<SymptomKind>& kinds) {
+// A pipeline is no such client, because it also reads.
+bool only_produces(const Result& result, const std::string& client) {
+  const auto is_client = [&](const auto& producer) { return without_instance(producer.first) == client; };
+  return std::ranges::any_of(result.records, is_client) && find_figures(result.delivery, client) == nullptr;
+}
+
+// Whether the lost or failed records of another producer can explain a client's metric that has the list `kinds`. A
+// long list belongs to a count of records, such as `delivered`. A producer's own count does not depend on the others.
+bool other_producer_can_explain(const Result& result, const std::string& client,
+                                const std::vector<SymptomKind>& kinds) {
   constexpr std::size_t kLongestShortList = 3;
-  return kind == SymptomKind::retained || (kinds.size() > kLongestShortList && is_missing_for_all_clients(kind));
+  return kinds.size() > kLongestShortList && !only_produces(result, without_instance(client));
 }
 
 // The client whose findings of this kind are searched first. Empty means any client.
@@ -110,7 +116,10 @@ bool is_routine_wait(const Finding& finding, SymptomKind kind) {
 void choose_kind(const Result& result, const std::vector<SymptomKind>& kinds, Symptom& symptom) {
   for (const SymptomKind kind : kinds) {
     Symptom candidate{.kind = kind, .client = first_client_to_search(result, kind, symptom.client)};
-    if (other_client_can_explain(kind, kinds) && select(result, candidate).finding == nullptr)
+    const bool may_be_of_others =
+        kind == SymptomKind::retained ||
+        (is_missing_for_all_clients(kind) && other_producer_can_explain(result, symptom.client, kinds));
+    if (may_be_of_others && select(result, candidate).finding == nullptr)
       candidate.client = most_affected_client(result, kind);
     const Finding* finding = select(result, candidate).finding;
     if (finding == nullptr) continue;

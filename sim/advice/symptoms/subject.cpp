@@ -105,19 +105,19 @@ std::vector<std::string> subject_words() {
   return words;
 }
 
-std::string_view subject_name(const Symptom& symptom) {
+std::string_view symptom_name(const Symptom& symptom) {
   return is_wrong_count(symptom) ? wrong_count_metric(symptom.kind) : name(symptom.kind);
 }
 
-std::string_view subject_to_ask(const Problem& problem) {
+std::string_view subject_of_kind(const Problem& problem) {
   if (is_wrong_count(problem)) return id_of(problem.figure);
   return name(problem.kind == SymptomKind::passed ? SymptomKind::skipped : problem.kind);
 }
 
-std::string_view word_to_ask(const Problem& problem) {
+std::string_view suggested_subject(const Problem& problem) {
   // The kind `outage` has several figures, such as `outage` and `max_latency`. Only the figure tells them apart.
   if (problem.kind == SymptomKind::outage && problem.figure != Figure::none) return id_of(problem.figure);
-  return subject_to_ask(problem);
+  return subject_of_kind(problem);
 }
 
 }  // namespace kafkasim::sim

@@ -32,16 +32,16 @@ std::vector<std::string> subject_words();
 
 // The next three functions give a problem its name. They differ in two cases:
 //
-//   problem                              subject_name()   subject_to_ask()   word_to_ask()
+//   problem                              symptom_name()   subject_of_kind()   suggested_subject()
 //   acknowledged records are lost        "lost"           "lost"             "lost"
 //   a group starts after some records    "passed over"    "skipped"          "skipped"
 //   the maximum latency of a producer    "outage"         "outage"           "max_latency"
 
 /// The name of the symptom's kind, or "overcounted" or "undercounted". read_subject() rejects "passed over".
-std::string_view subject_name(const Symptom& symptom);
+std::string_view symptom_name(const Symptom& symptom);
 /// The subject that covers the problem's whole kind. It is one of subject_words().
-std::string_view subject_to_ask(const Problem& problem);
+std::string_view subject_of_kind(const Problem& problem);
 /// The subject that an answer suggests to the user for this problem. It names the figure if the kind is `outage`.
-std::string_view word_to_ask(const Problem& problem);
+std::string_view suggested_subject(const Problem& problem);
 
 }  // namespace kafkasim::sim

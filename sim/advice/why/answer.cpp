@@ -165,7 +165,7 @@ bool Answer::has_second_cause() const {
   return problem->parts.front().causes.size() > 1;
 }
 
-void Answer::test_second_cause(const Result& result) {
+void Answer::remove_refuted_second_cause(const Result& result) {
   if (has_second_cause() && is_second_cause_refuted(result, *this)) problem->parts.front().causes.pop_back();
 }
 

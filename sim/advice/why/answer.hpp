@@ -62,7 +62,7 @@ struct Answer {
   Node tree;                                // the scenario's YAML, which decides the shortest key of a change
   std::optional<FaultWindow> fault_window;  // the injection times at which the fault causes the symptom
   Duration left_out{};                      // the time in which focused reruns have no load
-  bool is_shortened = false;                // the budget has left a change, a fault or a seed untested
+  bool is_cut_by_budget = false;            // the budget has left a change, a fault or a seed untested
   bool is_unmeasured = false;               // no metric shows the symptom, so no change was tested
 
   // The notes.
@@ -84,7 +84,7 @@ struct Answer {
   bool has_second_cause() const;
   /// Removes the second cause from `problem` if `blame` shows that none of the faults behind that cause has an effect.
   /// The first cause always stays, because another fault can hide its effect.
-  void test_second_cause(const Result& result);
+  void remove_refuted_second_cause(const Result& result);
 };
 
 /// The part of an answer that needs no further run.

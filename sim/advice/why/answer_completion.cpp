@@ -75,7 +75,7 @@ class AnswerCompletion {
     answer_.tree = tree_of_run(*scenario_, question_.text, question_.overrides, {});
     answer_.measure = measure_of(original_, answer_);
     answer_.blame = test_blame(reruns, answer_.finding);
-    answer_.test_second_cause(original_);
+    answer_.remove_refuted_second_cause(original_);
     report_evidence();
 
     if (reruns.plan.focus) {
@@ -101,13 +101,13 @@ class AnswerCompletion {
       listener_.changes_are_tested(answer_, remedies);
     };
     answer_.remedies = find_remedies(reruns, answer_.finding, report);
-    answer_.is_shortened = budget_.has_shortened;
+    answer_.is_cut_by_budget = budget_.has_cut_search;
   }
 
   // A whole run can still correct the outcome of a focused one, so the listener gets these changes only at the end.
   void add_remedies_from_focused_reruns(Reruns& focused, Reruns& whole) {
     answer_.remedies = find_remedies(focused, answer_.finding);
-    answer_.is_shortened = budget_.has_shortened;
+    answer_.is_cut_by_budget = budget_.has_cut_search;
     confirm_with_whole_runs(whole, answer_.remedies);
     listener_.changes_are_tested(answer_, answer_.remedies);
   }

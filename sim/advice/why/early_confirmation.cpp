@@ -54,8 +54,8 @@ void EarlyConfirmation::run_in_background(const WhatIfPlan& plan, const std::sha
     const std::optional<Symptom> symptom = choose(*focused_result_);
     if (!symptom || symptom->expects_more) return;
     reruns_ = std::make_unique<Reruns>(plan, scenario, *focused_result_, explain(*focused_result_, *symptom).symptom);
-    expect_first_change(*reruns_);   // starts the rerun, and does not wait
-  } catch (const std::exception&) {  // only the runs that the answer needs may report an error
+    prefetch_first_change(*reruns_);  // starts the rerun, and does not wait
+  } catch (const std::exception&) {   // only the runs that the answer needs may report an error
     reruns_.reset();
   }
 }

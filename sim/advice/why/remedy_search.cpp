@@ -155,7 +155,7 @@ class RemedySearch {
   }
 
   bool lacks_cause() const { return finding_.explanation.cause == Cause::unknown; }
-  bool is_cut_by_budget() const { return plan_.budget != nullptr && plan_.budget->has_shortened; }
+  bool is_cut_by_budget() const { return plan_.budget != nullptr && plan_.budget->has_cut_search; }
 
   bool has_any_fix() const { return std::ranges::any_of(tests_.reported(), is_fix); }
   bool has_design_fix() const { return has_fix_as_good_as(ChangePriority::first); }
@@ -190,7 +190,7 @@ bool begin_reruns(Reruns& reruns, const Finding& finding) {
     constexpr std::size_t kRerunsWithoutChange = 1;  // this rerun gives the metric, so it always starts
     likely.resize(std::min(likely.size(), kRerunsWithoutChange + reruns_in_total_budget(reruns)));
   }
-  reruns.expect(likely);  // starts the reruns on idle threads, and does not wait
+  reruns.prefetch(likely);  // starts the reruns on idle threads, and does not wait
   if (!reruns.symptom.metric) reruns.choose_metric();
   return reruns.symptom.expectation || reruns.symptom.metric;
 }

@@ -73,7 +73,7 @@ std::vector<Problem> problems_of_other_kinds(const Result& result, const Symptom
 
 // Whether a question with the problem's subject, such as `why lost`, would explain this problem in this variant.
 bool can_ask_for(const VariantResults& variants, const Result& result, const Problem& problem) {
-  const WhySubject subject = read_subject(std::string{word_to_ask(problem)}).value_or(WhySubject{});
+  const WhySubject subject = read_subject(std::string{suggested_subject(problem)}).value_or(WhySubject{});
   const std::optional<std::size_t> chosen = variants.most_affected(subject);
   if (!chosen || variants.results[*chosen].variant != result.variant) return false;
   const Finding* finding = select(result, problem_symptom(result, problem)).finding;
@@ -89,7 +89,7 @@ OtherProblem other_problem(const VariantResults& variants, const Result& result,
   OtherProblem other{.problem = problem,
                      .note = {can_ask ? "why.besides" : "why.besides-explained", {{"headline", problem.statement}}},
                      .cause = largest == nullptr ? Cause::unknown : largest->explanation.cause,
-                     .subject = std::string{can_ask ? word_to_ask(problem) : ""}};
+                     .subject = std::string{can_ask ? suggested_subject(problem) : ""}};
   if (can_ask) other.note.set({"harm", other.subject});
   // SymptomSeverity begins with the most serious value.
   const bool is_more_serious = severity_of(problem.kind) < severity_of(explained.kind);

@@ -18,7 +18,7 @@ TaskPool::TaskPtr TaskPool::add(std::function<void()> work, Urgency urgency) {
     if (threads_.empty()) throw;
     most_threads_ = threads_.size();
   }
-  (urgency == Urgency::needed ? needed_ : expected_).push_back(task);
+  (urgency == Urgency::needed ? needed_ : prefetched_).push_back(task);
   has_work_.notify_one();
   return task;
 }
@@ -50,9 +50,9 @@ void TaskPool::finish() {
 void TaskPool::take_tasks() {
   std::unique_lock lock{mutex_};
   while (true) {
-    has_work_.wait(lock, [&] { return is_stopped_ || !needed_.empty() || !expected_.empty(); });
+    has_work_.wait(lock, [&] { return is_stopped_ || !needed_.empty() || !prefetched_.empty(); });
     if (is_stopped_) return;
-    std::deque<TaskPtr>& queue = needed_.empty() ? expected_ : needed_;
+    std::deque<TaskPtr>& queue = needed_.empty() ? prefetched_ : needed_;
     const TaskPtr task = std::move(queue.front());
     queue.pop_front();
     if (!task->work) continue;

@@ -18,7 +18,7 @@ namespace kafkasim::sim {
 /// Begins its tasks in the order in which they were added, the needed ones first.
 class TaskPool {
  public:
-  enum class Urgency : std::uint8_t { needed, expected };
+  enum class Urgency : std::uint8_t { needed, prefetched };
 
   /// Only the pool may use the members, until wait() has returned true or finish() has returned.
   struct Task {
@@ -36,7 +36,7 @@ class TaskPool {
 
   /// Throws std::system_error if the system cannot start any thread.
   TaskPtr add(std::function<void()> work, Urgency urgency = Urgency::needed);
-  /// Makes an expected task a needed one.
+  /// Makes a prefetched task a needed one.
   void hurry(const TaskPtr& task);
   /// Returns whether the task is done. It waits only until any task ends, or for a fifth of a second.
   bool wait(const TaskPtr& task);
@@ -51,7 +51,7 @@ class TaskPool {
   std::size_t most_threads_;
   std::mutex mutex_;
   std::condition_variable has_work_, has_result_;
-  std::deque<TaskPtr> needed_, expected_;
+  std::deque<TaskPtr> needed_, prefetched_;
   bool is_stopped_ = false;
   std::list<Thread> threads_;
 };

@@ -20,7 +20,7 @@ Attempt with_changes(const Exercise& exercise, Attempt attempt, const std::vecto
 
 /// NAME=VALUE for each setting that differs from the start.
 std::vector<std::string> changes_of(const Exercise& exercise, const Attempt& attempt);
-/// The same as changes of the scenario.
+/// The settings that differ from the start, as changes of the scenario.
 std::vector<Change> scenario_changes(const Exercise& exercise, const Attempt& attempt);
 /// The names of the choices, or the bounds of the range.
 std::vector<std::string> sample_values(const ExerciseSetting& setting);

@@ -112,7 +112,7 @@ std::string answer_json(const Answer& answer) {
   json.fields({{"scenario", answer.scenario}, {"variant", answer.variant}});
   json.key("seed").raw(std::to_string(answer.seed));
   if (!answer.caveat.empty()) json.field("caveat", answer.caveat);
-  json.fields({{"harm", subject_name(answer.symptom)}, {"of", answer.symptom.client}});
+  json.fields({{"harm", symptom_name(answer.symptom)}, {"of", answer.symptom.client}});
   write_amount(json, "amount", answer.symptom.kind, answer.amount);
   write_figure(json, answer.figure);
   json.field("metric", answer.symptom.metric.expression());
@@ -175,7 +175,7 @@ std::string answer_json(const Answer& answer) {
   json.key("besides").begin_array();
   for (const OtherProblem& other : answer.other_problems) {
     json.begin_object(true);
-    json.fields({{"harm", subject_to_ask(other.problem)}, {"says", other.problem.statement.text()}});
+    json.fields({{"harm", subject_of_kind(other.problem)}, {"says", other.problem.statement.text()}});
     json.field("cause", id_of(other.cause));
     write_message(json, "message", other.note);
     json.end_object();

@@ -169,7 +169,7 @@ std::string AnswerText::notes(const Answer& answer) const {
   if (answer.from_journal) text += paragraph(say("why.journal.not-tried"), 0);
   if (answer.is_unmeasured) text += paragraph(say("why.unmeasured"), 0);
   if (answer.left_out > Duration{}) text += paragraph(say("why.focused", {{"time", answer.left_out}}), 0);
-  if (answer.is_shortened) text += paragraph(say("why.shortened"), 0);
+  if (answer.is_cut_by_budget) text += paragraph(say("why.shortened"), 0);
   if (!answer.unaffected_variants.empty())
     text += paragraph(say("why.other-variants", {{"variants", answer.unaffected_variants}}), 0);
   // Without a cause of its own, a failed expectation often follows from another problem.

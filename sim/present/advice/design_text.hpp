@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/advice/review/design.hpp"
+#include "sim/advice/review/design/design.hpp"
 
 namespace kafkasim::sim {
 

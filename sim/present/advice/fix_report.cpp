@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/advice/review/record_harms.hpp"
+#include "sim/advice/review/design/record_harms.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/present/advice/review_cells.hpp"
 #include "sim/run/figures/figure_comparison.hpp"

@@ -44,7 +44,7 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   json.field("harm", name(symptom.kind));
   json.field("of", symptom.client);
   json.field("cause", id_of(finding.explanation.cause));
-  const std::string subject{symptom.kind == SymptomKind::passed ? "skipped" : subject_name(symptom)};
+  const std::string subject{symptom.kind == SymptomKind::passed ? "skipped" : symptom_name(symptom)};
   if (const Problem* problem = problem_of(result, symptom))
     json.key("problem").integer(problem - result.problems.data());
   json.field("subject", symptom.number > 0 ? subject + ":" + std::to_string(symptom.number) : subject);

@@ -28,7 +28,7 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     }
     json.begin_object();
     json.field("harm",
-               kind == SymptomKind::passed ? "skipped" : subject_name(symptom));  // the same name as in page_causes()
+               kind == SymptomKind::passed ? "skipped" : symptom_name(symptom));  // the same name as in page_causes()
     json.field("of", symptom.client);
     json.field("metric", symptom.metric.expression());
     json.key("changes").begin_array();

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/advice/review/record_harms.hpp"
+#include "sim/advice/review/design/record_harms.hpp"
 #include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {

@@ -48,10 +48,10 @@ Overrides Overrides::without_fault() const {
 }
 
 std::vector<Change> Overrides::changes_of(const std::string& variant) const {
-  std::vector<Change> all = changes;
-  if (fault && fault->changes.contains(variant)) all.append_range(fault->changes.at(variant));
-  all.append_range(changes_after_fault);
-  return all;
+  std::vector<Change> combined = changes;
+  if (fault && fault->changes.contains(variant)) combined.append_range(fault->changes.at(variant));
+  combined.append_range(changes_after_fault);
+  return combined;
 }
 
 std::vector<std::string> split_values(std::string_view text) {

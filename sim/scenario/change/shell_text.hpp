@@ -17,7 +17,7 @@ std::string shell_path(const std::string& path);
 /// Returns " --set PATH=VALUE" for each change. Omits the settings that are not modelled, because they have no effect
 /// and their values may be confidential.
 std::string set_options(const std::vector<Change>& changes);
-/// The same with --vary and --fault.
+/// Returns the options of set_options(), followed by --vary and --fault.
 std::string override_options(const Overrides& overrides);
 /// Returns " --variant NAME" for each name that is not empty.
 std::string variant_options(const std::vector<std::string>& names);

@@ -5,16 +5,17 @@
 namespace kafkasim::sim {
 namespace {
 
-void add_expressions(const Comparison& comparison, std::vector<const Expression*>& all);
+void add_expressions(const Comparison& comparison, std::vector<const Expression*>& expressions);
 
-void add_expressions(const Expression& expression, std::vector<const Expression*>& all) {
-  all.push_back(&expression);
-  for (const Expression& child : expression.children) add_expressions(child, all);
-  for (const Comparison& inner : expression.condition) add_expressions(inner, all);
+void add_expressions(const Expression& expression, std::vector<const Expression*>& expressions) {
+  expressions.push_back(&expression);
+  for (const Expression& child : expression.children) add_expressions(child, expressions);
+  for (const Comparison& inner : expression.condition) add_expressions(inner, expressions);
 }
 
-void add_expressions(const Comparison& comparison, std::vector<const Expression*>& all) {
-  for (const Expression* side : {&comparison.left, &comparison.right, &comparison.upper}) add_expressions(*side, all);
+void add_expressions(const Comparison& comparison, std::vector<const Expression*>& expressions) {
+  for (const Expression* side : {&comparison.left, &comparison.right, &comparison.upper})
+    add_expressions(*side, expressions);
 }
 
 }  // namespace
@@ -26,9 +27,9 @@ std::shared_ptr<const Line> shared_line(const std::string& text) {
 }
 
 std::vector<const Expression*> expressions_in(const Line& line) {
-  std::vector<const Expression*> all;
-  add_expressions(line.comparison, all);
-  return all;
+  std::vector<const Expression*> expressions;
+  add_expressions(line.comparison, expressions);
+  return expressions;
 }
 
 }  // namespace kafkasim::sim

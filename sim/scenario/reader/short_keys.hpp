@@ -20,7 +20,7 @@ std::string full_path(const Node& root, const std::string& key);
 /// The shortest key that stands only for this path, whichever keys the scenario writes.
 std::string shortest_key(const Node& root, const std::string& path);
 
-/// The same for a change.
+/// The change with the shortest key for its path.
 Change with_shortest_key(const Node& root, const Change& change);
 
 }  // namespace kafkasim::sim

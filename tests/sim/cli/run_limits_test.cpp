@@ -89,11 +89,11 @@ TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
     SearchBudget budget;
     limit_search(plan, budget, 0, run);
     CHECK(plan.extra_seeds == extra_seeds);
-    CHECK(budget.has_shortened == (extra_seeds < 4));
+    CHECK(budget.has_cut_search == (extra_seeds < 4));
     CHECK(plan.affordable(3, run) == 3);
     budget.spent = budget.total;
     CHECK(plan.affordable(3, run) == 0);
-    CHECK(budget.has_shortened);
+    CHECK(budget.has_cut_search);
   }
 }
 

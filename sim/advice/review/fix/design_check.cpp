@@ -101,7 +101,7 @@ void DesignCheck::add_new_seeds() {
   for (const GoalFailure& failure : failures_.seen())
     if (!failures_.is_given_up(failure.id.fault, failure.goal) && !is_further_seed(failure.id.seed))
       last_guiding = std::max(last_guiding, failure.id.seed);
-  const std::uint64_t new_seed_count = std::min(trials_.design().seeds, UINT64_MAX - last_guiding);
+  const std::uint64_t new_seed_count = std::min(trials_.design().default_seed_count, UINT64_MAX - last_guiding);
   last_seed_ = std::max(last_seed_, last_guiding + new_seed_count);
 }
 

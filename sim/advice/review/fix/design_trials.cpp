@@ -18,7 +18,7 @@ Shortfall shortfall_of(const ReviewedRun& run, const Design& design, std::size_t
   for (const FailedCondition& failure : run.outcome.failures) {
     if (failure.goal != goal_index) continue;
     ++shortfall.violations;
-    shortfall.amount += std::clamp<std::int64_t>(failure.excess, 0, kLargestAmount);
+    shortfall.amount += std::clamp<std::int64_t>(failure.bounded_value, 0, kLargestAmount);
   }
 
   const bool is_about_records = goal.kind < ReviewGoal::Kind::recovery;  // missing, duplicates or order

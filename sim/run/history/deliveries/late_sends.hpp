@@ -42,7 +42,7 @@ class LateSends {
   void add_serializer_wait(std::int64_t index, Instant called, Instant serialized);
   /// The client gets a record after the serializer. This gives each record the time at which its send() began.
   void restore_call_times(RecordRuns& runs) const;
-  /// The same for a run that begins with the record that the serializer has just finished.
+  /// Restores that time in a run that begins with the record that the serializer has just finished.
   RecordRun with_call_time(RecordRun run) const;
 
   friend bool operator==(const LateSends&, const LateSends&) = default;

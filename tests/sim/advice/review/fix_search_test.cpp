@@ -51,11 +51,12 @@ ReviewFix search(const std::function<void(const ScriptedRun&)>& script, const Fi
   Diagnostics diagnostics;
   Review review = prepare_review({"x.yaml", kDesign, {}, testing::load_text(kDesign)}, diagnostics).value();
   const auto run = [&](const std::vector<WantedRun>& wanted) {
-    for (const WantedRun& one : wanted) {
-      DesignReview& reviewed = one.review->designs.front();
+    for (const WantedRun& request : wanted) {
+      DesignReview& reviewed = request.review->designs.front();
       ReviewedRun& result =
-          reviewed.runs[one.id] = {.outcome = {.is_finished = true, .seed = one.id.seed}, .was_run = true};
-      script({*reviewed.design.scenario, reviewed.design.faults[one.id.fault].name, one.id.seed, result.outcome});
+          reviewed.runs[request.id] = {.outcome = {.is_finished = true, .seed = request.id.seed}, .was_run = true};
+      script(
+          {*reviewed.design.scenario, reviewed.design.faults[request.id.fault].name, request.id.seed, result.outcome});
     }
   };
   DesignReview& original = review.designs.front();

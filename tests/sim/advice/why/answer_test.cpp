@@ -93,7 +93,7 @@ TEST_CASE("a second cause goes if its fault has no effect, and the first one sta
     answer.problem->parts.emplace_back().causes = {crash_of("broker 1"), crash_of(row.second)};
     answer.finding.entries = {0, 1};
     answer.blame.without_effect = row.without_effect;
-    answer.test_second_cause(result);
+    answer.remove_refuted_second_cause(result);
     REQUIRE(answer.problem->parts[0].causes.size() == row.causes);
     CHECK(answer.problem->parts[0].causes[0].subject() == std::vector<std::string>{"broker 1"});
   }

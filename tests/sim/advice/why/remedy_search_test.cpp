@@ -75,8 +75,8 @@ struct Search {
 
   // The reported remedy with only this change.
   const Remedy& remedy(const char* change) const {
-    const auto found = std::ranges::find_if(remedies, [&](const Remedy& one) {
-      return one.proposal.change.text() == change && !one.proposal.prerequisite;
+    const auto found = std::ranges::find_if(remedies, [&](const Remedy& remedy) {
+      return remedy.proposal.change.text() == change && !remedy.proposal.prerequisite;
     });
     REQUIRE(found != remedies.end());
     return *found;
@@ -84,10 +84,10 @@ struct Search {
 
   std::vector<std::string> fixes() const {
     std::vector<std::string> texts;
-    for (const Remedy& one : remedies)
-      if (one.removes_symptom())
-        texts.push_back(one.proposal.change.text() +
-                        (one.proposal.prerequisite ? " " + one.proposal.prerequisite->text() : ""));
+    for (const Remedy& remedy : remedies)
+      if (remedy.removes_symptom())
+        texts.push_back(remedy.proposal.change.text() +
+                        (remedy.proposal.prerequisite ? " " + remedy.proposal.prerequisite->text() : ""));
     return texts;
   }
 
@@ -200,7 +200,7 @@ TEST_CASE("a search ends with its budget, and says so", "[why][search]") {
   Search search{SymptomKind::lost, Cause::acked_by_leader_alone};
   search.run(fixed_by(kFlush), &budget);
   CHECK(search.runs == kRuns + 1);  // the run without a change is free
-  CHECK(budget.has_shortened);
+  CHECK(budget.has_cut_search);
 }
 
 }  // namespace kafkasim::sim::remedy_search_test

@@ -1,11 +1,11 @@
-#include "sim/advice/review/record_harms.hpp"
+#include "sim/advice/review/design/record_harms.hpp"
 
 #include <algorithm>
 #include <set>
 #include <string>
 #include <tuple>
 
-#include "sim/advice/review/record_flow.hpp"
+#include "sim/advice/review/design/record_flow.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {

@@ -1,4 +1,4 @@
-#include "sim/advice/review/review_goals.hpp"
+#include "sim/advice/review/design/review_goals.hpp"
 
 #include <algorithm>
 #include <optional>

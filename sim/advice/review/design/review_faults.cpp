@@ -1,4 +1,4 @@
-#include "sim/advice/review/review_faults.hpp"
+#include "sim/advice/review/design/review_faults.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -60,8 +60,10 @@ ReviewFault read_standard_fault(const std::string& name, const Node& keys) {
                     .timeline = required("timeline"),
                     .tries_each_step = is_true("each_step"),
                     .is_double = is_true("double")};
-  if (const Node* needs = keys.find("needs"))
+  if (const Node* needs = keys.find("needs")) {
+    INVARIANT(needs->kind == Node::Kind::list, "the needs of a standard fault are a list");
     for (const Node& need : needs->items) fault.needs.push_back(parse_fault_need(need.text));
+  }
   fault.may_miss_topics = uses_placeholder(fault.timeline, "$leader") || uses_placeholder(fault.timeline, "$zone");
   return fault;
 }

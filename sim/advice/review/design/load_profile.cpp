@@ -1,4 +1,4 @@
-#include "sim/advice/review/load_profile.hpp"
+#include "sim/advice/review/design/load_profile.hpp"
 
 #include <iterator>
 #include <set>

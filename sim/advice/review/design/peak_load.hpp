@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "sim/advice/review/load_profile.hpp"
+#include "sim/advice/review/design/load_profile.hpp"
 
 namespace kafkasim::sim {
 

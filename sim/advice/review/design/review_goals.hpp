@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "sim/advice/judge/fault_run.hpp"
-#include "sim/advice/review/goal_conditions.hpp"
-#include "sim/advice/review/record_harms.hpp"
-#include "sim/advice/review/review_faults.hpp"
+#include "sim/advice/review/design/goal_conditions.hpp"
+#include "sim/advice/review/design/record_harms.hpp"
+#include "sim/advice/review/design/review_faults.hpp"
 
 namespace kafkasim::sim {
 

@@ -1,4 +1,4 @@
-#include "sim/advice/review/goal_conditions.hpp"
+#include "sim/advice/review/design/goal_conditions.hpp"
 
 #include <algorithm>
 #include <memory>

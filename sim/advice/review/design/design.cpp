@@ -1,4 +1,4 @@
-#include "sim/advice/review/design.hpp"
+#include "sim/advice/review/design/design.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -107,8 +107,8 @@ Design read_design(const ReviewSource& source, const ScenarioPtr& variant, Diagn
   design.steady_changes = changes_for_steady_run(design);
   design.begin = earliest_fault_begin(design);
   design.end = design.begin + steady_traffic_length(design.traffic);
-  design.cycle = std::max<std::uint64_t>(design.writers.of_topics.size(), kMinCycle);
-  design.seeds = std::min(design.cycle, kMaxDefaultSeeds);
+  design.cycle_length = std::max<std::uint64_t>(design.writers.of_topics.size(), kMinCycle);
+  design.default_seed_count = std::min(design.cycle_length, kMaxDefaultSeeds);
 
   // The scenario's own run gets a row if it tests something that the steady runs do not.
   const bool has_own_run = !variant->timeline.empty() || !variant->expect.empty() || !design.traffic.changes.empty();

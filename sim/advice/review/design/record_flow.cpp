@@ -1,4 +1,4 @@
-#include "sim/advice/review/record_flow.hpp"
+#include "sim/advice/review/design/record_flow.hpp"
 
 #include <algorithm>
 #include <ranges>

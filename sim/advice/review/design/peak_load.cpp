@@ -1,6 +1,6 @@
 // The steps are: add up the profiles, find the time in which the sum is at its lasting level, read the rate of each
 // producer at that time, and select the worst bursts above these rates.
-#include "sim/advice/review/peak_load.hpp"
+#include "sim/advice/review/design/peak_load.hpp"
 
 #include <algorithm>
 #include <chrono>

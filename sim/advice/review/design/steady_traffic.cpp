@@ -2,7 +2,7 @@
 // - Producers and members lose the keys that end them, and an `on_off` rate with long active phases loses its pauses.
 // - A rate with steps becomes the constant rate that the producer has at the highest lasting load.
 // - The shorter peaks of such a rate become timeline entries, which the row `burst` of the review replays.
-#include "sim/advice/review/steady_traffic.hpp"
+#include "sim/advice/review/design/steady_traffic.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -13,8 +13,8 @@
 
 #include <fmt/format.h>
 
-#include "sim/advice/review/peak_load.hpp"
-#include "sim/advice/review/record_flow.hpp"
+#include "sim/advice/review/design/peak_load.hpp"
+#include "sim/advice/review/design/record_flow.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -198,7 +198,7 @@ class TrafficWriter {
     rate.kind = RateSpec::Kind::even;
     rate.on = rate.off = {};
     const std::string name = without_instance(producer.name);
-    const std::string even_rate = rate_text(rate, /*factor=*/1);
+    const std::string even_rate = scenario_rate_text(rate, /*factor=*/1);
     add_change({{KeyOwner::producer(name), "rate"}, even_rate},
                "Producer " + name + " sends " + even_rate + " without its pauses.");
   }
@@ -279,7 +279,7 @@ Duration send_interval(const ProducerSpec& producer) {
   return Duration{std::llround(std::min(seconds, kMostSeconds) * kNanosPerSecond)} + producer.rate.off;
 }
 
-std::string rate_text(const RateSpec& rate, std::int64_t factor) {
+std::string scenario_rate_text(const RateSpec& rate, std::int64_t factor) {
   using enum RateSpec::Kind;
   if (!is_fixed_rate(rate)) return "";
   const Ratio ratio = rate.per_second;

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/advice/review/record_flow.hpp"
-#include "sim/advice/review/review_goals.hpp"
-#include "sim/advice/review/steady_traffic.hpp"
+#include "sim/advice/review/design/record_flow.hpp"
+#include "sim/advice/review/design/review_goals.hpp"
+#include "sim/advice/review/design/steady_traffic.hpp"
 #include "sim/api/load.hpp"
 
 namespace kafkasim::sim {
@@ -40,8 +40,8 @@ struct Design {
   // The runs of a row:
   /// The seeds form cycles of this length: with 3, the seeds 1 to 3 are the first cycle, and 4 to 6 the second. The
   /// runs of one cycle apply the fault to different targets and at different times.
-  std::uint64_t cycle = 3;
-  std::uint64_t seeds = 3;  // the number of runs of a row by default; it is at most `cycle`
+  std::uint64_t cycle_length = 3;
+  std::uint64_t default_seed_count = 3;  // the number of runs of a row; it is at most `cycle_length`
 
   /// The index of the goal that has the scenario's own expectations.
   std::size_t goal_of_expectations() const { return goals.size() - 1; }

@@ -29,6 +29,6 @@ bool is_fixed_rate(const RateSpec& rate);
 Duration send_interval(const ProducerSpec& producer);
 
 /// The rate times `factor` in the syntax of a scenario, such as "poisson(200/s)". It is empty unless the rate is fixed.
-std::string rate_text(const RateSpec& rate, std::int64_t factor);
+std::string scenario_rate_text(const RateSpec& rate, std::int64_t factor);
 
 }  // namespace kafkasim::sim
