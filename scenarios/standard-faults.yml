@@ -1,4 +1,5 @@
 # The standard faults of `kafkasim review`, in the order of its table. The build includes this file in the program.
+# Each fault must have `label`, `section`, `short`, `meets` and `timeline`.
 # The faults with `double: true` stand last, because the review inserts its row `burst` before the first of them.
 #
 #   label, section, short   The texts of the row. The picture shows the last two.
