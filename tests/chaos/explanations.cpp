@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/advice/symptoms/finding_choice.hpp"
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/advice/symptoms/timeline_entries.hpp"
 #include "sim/api/run.hpp"
 #include "sim/common/util/files.hpp"
@@ -170,9 +172,10 @@ class Properties {
     for (const sim::StoryLine& line : result.story)
       for (const std::size_t index : line.findings) {
         const Finding& finding = result.findings.at(index);
-        const auto symptom = sim::is_wrong_count({.kind = finding.kind, .scope = finding.scope})
-                                 ? sim::wrong_count_symptom(result, finding.kind, finding.client)
-                                 : sim::named_symptom(result, finding.kind, 0, finding.client);
+        const auto symptom =
+            sim::is_wrong_count({.kind = finding.kind, .scope = finding.scope})
+                ? sim::asked_symptom(result, {.kind = finding.kind, .is_wrong_count = true}, finding.client)
+                : sim::named_symptom(result, finding.kind, 0, finding.client);
         require("story", symptom.has_value(), "why denies " + described(finding));
       }
   }

@@ -79,7 +79,7 @@ void prefetch_first_change(Reruns& whole) {
   for (const Proposal& proposal : proposals_for(*whole.scenario, symptom.finding.value_or(Finding{}), symptom)) {
     if (proposal.is_already_set || proposal.weakens_guarantee()) continue;
     const Proposal runnable = with_needed_removals(whole.plan, {proposal}).front();
-    whole.expect({whole.with(runnable)});
+    whole.prefetch({whole.with(runnable)});
     return;
   }
 }

@@ -60,7 +60,7 @@ struct Search {
   }
 
   void run(const Script& script, SearchBudget* budget = nullptr) {
-    const test::Scratch folder;
+    const testing::Scratch folder;
     const auto scenario = testing::load_text(kScenario).front();
     WhatIfPlan plan{.file = folder.write(kScenario), .overrides = {}, .variant = "", .budget = budget};
     plan.run = [&](const Scenario& changed, const Symptom&, const RunBudget&) {

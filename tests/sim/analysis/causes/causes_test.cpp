@@ -5,8 +5,12 @@
 #include <string>
 #include <vector>
 
+#include "sim/advice/symptoms/expectation_symptom.hpp"
+#include "sim/advice/symptoms/finding_choice.hpp"
+#include "sim/advice/symptoms/symptom_choice.hpp"
 #include "sim/api/run.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/present/advice/answer_json.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
@@ -120,10 +124,6 @@ TEST_CASE("the problem of redeliveries has the count of repeated records that th
 TEST_CASE("every cause has a case", "[analysis]") {
   constexpr Cause kCauses[] = {
 #define KAFKASIM_CAUSE(name, ...) Cause::name,
-#include "sim/advice/symptoms/expectation_symptom.hpp"
-#include "sim/advice/symptoms/finding_choice.hpp"
-#include "sim/advice/symptoms/symptom_choice.hpp"
-#include "sim/present/advice/answer_json.hpp"
 #include "sim/record/result/causes.inc"
 #undef KAFKASIM_CAUSE
   };
