@@ -82,8 +82,9 @@ const Problem* wait_reaching_limit(const Result& result, const std::string& grou
   return nullptr;
 }
 
-// The peak of a lag does not explain the age of a record. A lag does if a record has stopped the consumer, or if the
-// lag remains at the end of the run for another reason than a commit that is not due yet.
+// Whether a finding on lag explains why the oldest uncommitted record is old. A peak of the lag does not explain it.
+// The lag must come from a record that has stopped the consumer, or it must remain at the end of the run for another
+// reason than a commit that is not due yet.
 bool explains_record_age(const Finding& lag) {
   const Cause cause = lag.explanation.cause;
   const bool remains_at_end = lag.scope == Finding::Scope::end_of_run && cause != Cause::not_yet_committed;

@@ -20,8 +20,9 @@ bool begins_at_end_of_traffic(const Scenario& variant, const EntryResult& entry)
   return entry.outcome == EntryOutcome::shortened && variant.duration && entry.at == kStart + *variant.duration;
 }
 
-// The timeline entries that should disturb the run, and do not. A harmless entry, such as `thaw`, may have nothing to
-// do. Such entries are returned only if the timeline has no other entry that is idle or has an effect.
+// An idle entry is a timeline entry that should disturb the run, and does not. For a harmless entry, such as `thaw`, it
+// is normal to change nothing. A harmless entry that changes nothing therefore counts as idle only if the timeline has
+// nothing else, apart from entries that only observe.
 std::set<std::size_t> idle_entries(const Scenario& variant, const Result& result) {
   std::set<std::size_t> idle, idle_but_harmless;
   bool any_entry_has_effect = false;
@@ -61,7 +62,7 @@ bool is_latency_breakdown(const FigureValue& value) {
 }
 
 // The measured value if the check is an upper bound, such as `lost <= 10`. Otherwise it is 0.
-std::int64_t value_above_bound(const ExpectationResult& check) {
+std::int64_t value_of_upper_bound_check(const ExpectationResult& check) {
   const std::shared_ptr<const Line>& line = check.condition;
   const bool is_bound = line && (line->comparison.op == Operator::less || line->comparison.op == Operator::less_equal);
   return is_bound && check.measured.is_number() ? check.measured.number / check.measured.divisor : 0;
@@ -99,7 +100,7 @@ std::vector<FailedCondition> failed_goal_conditions(const Scenario& variant, con
                           .condition = check.text,
                           .measured = measured,
                           .cause = explains ? failure_cause(variant, result, i) : "",
-                          .bounded_value = value_above_bound(check),
+                          .bounded_value = value_of_upper_bound_check(check),
                           .parsed = check.condition});
   }
   return failures;
@@ -136,7 +137,7 @@ void GoalCell::add(const FaultRun& run, std::size_t goal) {
   const auto failure = std::ranges::find(run.failures, goal, &FailedCondition::goal);
   if (failure == run.failures.end()) return;
   ++failed_seeds;
-  if (failed_seeds > 1) return;
+  if (failed_seeds > 1) return;  // the cell describes only the first seed that fails
   is_checked = true;
   seed = run.seed;
   measured = failure->measured;

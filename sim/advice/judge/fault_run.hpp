@@ -36,7 +36,7 @@ struct FailedCondition {
   std::string condition{};               // the text of the expectation
   std::string measured{};                // a sentence with the measured value
   std::string cause{};                   // empty if the run is not explained, or proves no cause
-  std::int64_t bounded_value = 0;        // the whole measured value if the condition is an upper bound; otherwise 0
+  std::int64_t bounded_value = 0;        // for an upper bound such as `lost <= 10`, the measured integer; otherwise 0
   std::shared_ptr<const Line> parsed{};  // the parsed `condition`; null for a default goal and for alternatives
 };
 

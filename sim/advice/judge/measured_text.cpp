@@ -58,11 +58,13 @@ std::vector<FigureValue> own_figures_of(const Result& result, const std::string&
   return figures;
 }
 
-// Whether the metric measures this figure. Several figures can come from the same metric. The metric's second
-// argument, such as a percentile, then selects the figure.
+// Whether the metric measures this figure.
 bool is_measured_by(const FigureValue& value, const Expression& metric) {
   const FigureRow& row = row_of(value.figure);
-  if (row.source.name != metric.text) return figure_of_metric(metric.text, value.role) == &row;
+  // A metric can measure the harm of a figure that does not come from it, as `gap` measures the write outage.
+  const bool comes_from_metric = row.source.name == metric.text;
+  if (!comes_from_metric) return figure_of_metric(metric.text, value.role) == &row;
+  // Several figures can come from one metric. Its second argument then selects one, as `max` does in blocked(P, max).
   const bool has_selector = metric.arguments.size() > 1 && !metric.arguments[1].words.empty();
   return has_selector ? row.source.word == metric.arguments[1].words.front() : row.source.word.empty();
 }

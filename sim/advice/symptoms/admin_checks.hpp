@@ -13,7 +13,8 @@ const StoryLine* rejected_request(const Result& result, const ExpectationResult&
 /// Why a request was rejected. `request` comes from rejected_request(). Empty if only the error code is known.
 std::vector<Message> rejection_reasons(const Result& result, const StoryLine& request);
 
-/// Whether the request of this check timed out in the longest time without a controller.
+/// Whether this `gets` check has timed out, and a request has failed for lack of a controller during the longest outage
+/// of the controller.
 bool timed_out_without_controller(const Result& result, const ExpectationResult& expected);
 
 }  // namespace kafkasim::sim

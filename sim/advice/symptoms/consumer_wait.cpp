@@ -36,6 +36,7 @@ GroupWait group_wait(const Result& before, const std::string& original_group, co
                      const std::string& group) {
   const WaitFigures original = wait_figures(before, original_group);
   const WaitFigures changed = wait_figures(after, group);
+  // The answer prints one figure for both runs, although the other figure may be the longer one in the original run.
   const std::int64_t same_figure_before =
       changed.gap_is_longer() ? original.printed_gap.count() : original.time_to_processed.amount;
   return {.group = group,
@@ -85,7 +86,9 @@ std::optional<GroupWait> remaining_wait(const Result& before, const Result& afte
   for (const auto& [group, figures] : after.delivery) {
     const bool is_new = find_figures(before.delivery, group) == nullptr;
     if (is_group && group != client && !is_new) continue;
-    const GroupWait wait = group_wait(before, is_new ? client : group, after, group);
+    // A group that the change adds has no wait in the original run, so it is compared with `client`.
+    const std::string& original_group = is_new ? client : group;
+    const GroupWait wait = group_wait(before, original_group, after, group);
     const bool was_at_least_half_of_harm = 2 * wait.before >= harm;
     const bool at_least_half_remains = 2 * wait.after >= wait.before;
     if (was_at_least_half_of_harm && at_least_half_remains) return wait;

@@ -1,5 +1,5 @@
 // The wait of a group until it has processed its records, wherever they are delayed: in the producer, in a broker, in
-// the log or in the consumer.
+// the log or in the consumer. `before` is the original run, and `after` is the rerun with a change.
 #pragma once
 
 #include <optional>
@@ -21,8 +21,8 @@ struct GroupWait {
 /// The wait of this group, if the change makes it longer by more than a tenth and 250 ms.
 std::optional<GroupWait> longer_wait_of_group(const Result& before, const Result& after, const std::string& group);
 
-/// The wait that the change lengthens. If `client` is a group, only its own wait counts. Otherwise the wait of any
-/// group counts that grows by more than a quarter.
+/// The wait that the change lengthens. If `client` is a group, only its own wait counts. Otherwise the result is the
+/// first wait of any group that grows by more than a quarter and 250 ms.
 std::optional<GroupWait> longer_wait(const Result& before, const Result& after, const std::string& client);
 
 /// A long wait of a group that remains with the change. `harm` is the wait of `client` that the change should remove.

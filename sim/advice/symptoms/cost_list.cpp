@@ -1,6 +1,7 @@
 #include "sim/advice/symptoms/cost_list.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "sim/advice/symptoms/consumer_wait.hpp"
 #include "sim/advice/symptoms/measured_costs.hpp"
@@ -39,13 +40,8 @@ bool finishes_later(const Result& before, const Result& after, const std::string
                           changed->time_to_processed.max.count());
 }
 
-CostRole role_of(const FigureRow& row) {
-  constexpr Figure kPlacesOfWait[] = {Figure::pause, Figure::pause_sum, Figure::delivery_gap, Figure::peak_lag};
-  if (row.harm == Harm::risk) return CostRole::minor;
-  return std::ranges::contains(kPlacesOfWait, row.figure) ? CostRole::place_of_wait : CostRole::direct;
-}
-
-// A run without a settle phase always ends with some records in flight. An increase by 1% of the records is normal.
+// A run that is cut off when its traffic ends always has some records in flight, which count as `indeterminate`. An
+// increase by up to 1% of the sent records is normal.
 bool is_normal_in_flight_increase(const FigureChange& change, const Result& after) {
   if (!after.cut_off || change.after.figure != Figure::indeterminate) return false;
   const std::int64_t one_percent = after.total["sent"] / 100;
@@ -54,7 +50,8 @@ bool is_normal_in_flight_increase(const FigureChange& change, const Result& afte
 
 // Whether the summary hides the figure because it repeats another one, or because it does no harm in this run.
 bool is_redundant_figure(const FigureValue& value) {
-  const bool is_harm_to_records = row_of(value.figure).harm < Harm::wait;
+  constexpr Harm kHarmsToRecords[] = {Harm::records_missing, Harm::wrong_data, Harm::repeated_work};
+  const bool is_harm_to_records = std::ranges::contains(kHarmsToRecords, row_of(value.figure).harm);
   return !value.in_summary && (is_harm_to_records || value.figure == Figure::max_time_to_processed);
 }
 
@@ -63,7 +60,7 @@ bool figure_change_is_cost(const FigureChange& change, const Result& before, con
     return false;
   // The recovery time only sums up the waits that the other figures name.
   if (change.after.figure == Figure::recovery) return false;
-  if (role_of(row_of(change.after.figure)) != CostRole::place_of_wait) return true;
+  if (!shows_place_of_wait(row_of(change.after.figure))) return true;
   return finishes_later(before, after, change.after.client);
 }
 
@@ -76,33 +73,39 @@ std::vector<ChangeCost> costs_in_figures(const Result& before, const Result& aft
     // A risk of loss is less serious than a loss, so a risk gets the kind `errors`, which has the lowest severity.
     const SymptomKind kind = row.harm == Harm::risk ? SymptomKind::errors : *row.why;
     std::vector<ChangeCost>& costs = row.is_problem() ? problems : others;
-    costs.push_back({.kind = kind,
+    costs.push_back({.source = CostSource::figure,
+                     .kind = kind,
                      .before = change.before,
                      .after = change.after.amount,
-                     .role = role_of(row),
                      .value = change.after});
   }
   problems.append_range(others);
   return problems;
 }
 
-// The total of each kind of symptom, and then the unprocessed records, as far as they are clearly worse.
+// The totals that are clearly worse, one for each kind of symptom.
 std::vector<ChangeCost> costs_in_totals(const Result& before, const Result& after) {
+  const std::string all_clients;
   std::vector<ChangeCost> totals;
   for (std::size_t i = 0; i < kSymptomKinds; ++i) {
     const auto kind = static_cast<SymptomKind>(i);
     if (kind == SymptomKind::passed) continue;
-    const std::int64_t original = amount(before, kind, "");
+    const std::int64_t original = amount(before, kind, all_clients);
     if (kind == SymptomKind::latency && original == 0) continue;  // the original run had no records to measure
-    totals.push_back({.kind = kind, .before = original, .after = amount(after, kind, ""), .role = CostRole::total});
+    const std::int64_t changed = amount(after, kind, all_clients);
+    if (is_clearly_worse(kind, original, changed))
+      totals.push_back({.source = CostSource::total, .kind = kind, .before = original, .after = changed});
   }
-  totals.push_back({.kind = SymptomKind::lag,
-                    .before = unprocessed_in_all_groups(before),
-                    .after = unprocessed_in_all_groups(after),
-                    .role = CostRole::unprocessed});
-  std::erase_if(totals,
-                [](const ChangeCost& total) { return !is_clearly_worse(total.kind, total.before, total.after); });
   return totals;
+}
+
+std::optional<ChangeCost> cost_in_unprocessed_records(const Result& before, const Result& after) {
+  const ChangeCost cost{.source = CostSource::unprocessed,
+                        .kind = SymptomKind::lag,
+                        .before = unprocessed_in_all_groups(before),
+                        .after = unprocessed_in_all_groups(after)};
+  if (!is_clearly_worse(cost.kind, cost.before, cost.after)) return std::nullopt;
+  return cost;
 }
 
 }  // namespace
@@ -110,7 +113,14 @@ std::vector<ChangeCost> costs_in_totals(const Result& before, const Result& afte
 std::vector<ChangeCost> list_costs(const Result& before, const Result& after) {
   std::vector<ChangeCost> costs = costs_in_figures(before, after);
   costs.append_range(costs_in_totals(before, after));
+  if (const std::optional<ChangeCost> unprocessed = cost_in_unprocessed_records(before, after))
+    costs.push_back(*unprocessed);
   return costs;
+}
+
+bool shows_place_of_wait(const FigureRow& row) {
+  constexpr Figure kPlacesOfWait[] = {Figure::pause, Figure::pause_sum, Figure::delivery_gap, Figure::peak_lag};
+  return row.harm != Harm::risk && std::ranges::contains(kPlacesOfWait, row.figure);
 }
 
 }  // namespace kafkasim::sim

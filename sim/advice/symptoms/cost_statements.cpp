@@ -1,3 +1,8 @@
+// cost_statements() has four steps:
+// 1. It orders the costs, the most serious first.
+// 2. It drops the costs of the whole run that other costs already show.
+// 3. It words the first cost of each client.
+// 4. It limits the number of the statements.
 #include "sim/advice/symptoms/cost_statements.hpp"
 
 #include <algorithm>
@@ -5,6 +10,7 @@
 #include <set>
 #include <string>
 #include <tuple>
+#include <utility>
 
 #include "core/base/stable_order.hpp"
 #include "sim/advice/symptoms/measured_costs.hpp"
@@ -14,27 +20,51 @@
 namespace kafkasim::sim {
 namespace {
 
-// The cost as a sentence, such as "producer checkout loses 3 acknowledged records".
-Message cost_as_sentence(const ChangeCost& cost) {
-  if (cost.value.figure != Figure::none) return ProblemFigure{cost.value}.statement();
-  const Message run{"name.run"};
-  if (cost.is_total())
-    return Message{"total." + std::string{name(cost.kind)},
-                   {{"of", run.text()}, {"amount", amount_message(cost.kind, cost.after)}}};
-  return Message{"fix.unprocessed", {{"client", run}, {"count", cost.after}}};
+// The two wordings of one cost. The text of an answer prints only `amounts`. The JSON of an answer has both.
+struct CostWordings {
+  Message amounts;   // such as "records unprocessed at the end 0 -> 120"
+  Message sentence;  // such as "the run ends with 120 unprocessed records"
+};
+
+CostWordings figure_cost_wordings(const ChangeCost& cost) {
+  return {.amounts = change_message({.after = cost.value, .before = cost.before}),
+          .sentence = ProblemFigure{cost.value}.statement()};
 }
 
-// The cost as a label with its amounts in both runs. The only total that gets a statement is that of removed records.
-Message cost_as_amounts(const ChangeCost& cost) {
-  if (cost.value.figure != Figure::none) return change_message({.after = cost.value, .before = cost.before});
-  const Message label{cost.is_total() ? "fix.label.removed" : "fix.label.unprocessed"};
+Message labelled_cost_amounts(const Message& label, const ChangeCost& cost) {
   return Message{"fix.figure", {{"label", label}, {"from", cost.before}, {"to", cost.after}}};
 }
 
+// The label is fixed, because drop_repeated_run_costs() leaves no total but that of the removed records.
+CostWordings total_cost_wordings(const ChangeCost& cost) {
+  const Message run{"name.run"};
+  return {.amounts = labelled_cost_amounts(Message{"fix.label.removed"}, cost),
+          .sentence = Message{"total." + std::string{name(cost.kind)},
+                              {{"of", run.text()}, {"amount", amount_message(cost.kind, cost.after)}}}};
+}
+
+CostWordings unprocessed_cost_wordings(const ChangeCost& cost) {
+  const Message run{"name.run"};
+  return {.amounts = labelled_cost_amounts(Message{"fix.label.unprocessed"}, cost),
+          .sentence = Message{"fix.unprocessed", {{"client", run}, {"count", cost.after}}}};
+}
+
+CostWordings cost_wordings(const ChangeCost& cost) {
+  switch (cost.source) {
+    case CostSource::figure:
+      return figure_cost_wordings(cost);
+    case CostSource::total:
+      return total_cost_wordings(cost);
+    case CostSource::unprocessed:
+      return unprocessed_cost_wordings(cost);
+  }
+  std::unreachable();
+}
+
+// The text of "fix.cost" is its argument `figure`. The arguments `statement` and `before` appear only in the JSON.
 Message cost_message(const ChangeCost& cost) {
-  const Message statement = cost_as_sentence(cost);
-  const Message figure = cost_as_amounts(cost);
-  Message message{"fix.cost", {{"figure", figure}, {"statement", statement}}};
+  const CostWordings wordings = cost_wordings(cost);
+  Message message{"fix.cost", {{"figure", wordings.amounts}, {"statement", wordings.sentence}}};
   if (cost.before > 0)
     message.set(is_time(cost.kind) ? MessageArgument{"before", amount_message(cost.kind, cost.before)}
                                    : MessageArgument{"before", cost.before});
@@ -42,6 +72,7 @@ Message cost_message(const ChangeCost& cost) {
 }
 
 // States that a producer which awaits each send gets slower, if its original rate was more than a quarter higher.
+// For example, a fall from 130 to 100 records per second counts, and a fall from 120 to 100 does not.
 std::optional<Message> lower_rate(const Result& before, const std::string& producer, const RecordFigures& changed) {
   const RecordFigures* original = find_figures(before.records, producer);
   if (original == nullptr) return std::nullopt;
@@ -53,21 +84,46 @@ std::optional<Message> lower_rate(const Result& before, const std::string& produ
       {{"client", Message{"problem.of-producer", {{"name", producer}}}}, {"before", original_rate}, {"after", rate}}};
 }
 
-// Orders the costs by severity, then by role, and then puts the figures that the summary shows first. Additional
-// duplicates of at most 1% of the sent records rank as a minor delay.
+// Of two costs with the same severity, the one with the earlier rank is printed.
+enum class CostRank : std::uint8_t {
+  direct_harm,    // a figure that shows a harm by itself, such as lost records
+  place_of_wait,  // a figure that shows where records wait, such as the peak lag
+  minor,          // a figure of a risk that has done no harm in this run, or of a few duplicates
+  total,
+  unprocessed,
+};
+
+CostRank figure_cost_rank(const FigureRow& row) {
+  if (row.harm == Harm::risk) return CostRank::minor;
+  return shows_place_of_wait(row) ? CostRank::place_of_wait : CostRank::direct_harm;
+}
+
+CostRank cost_rank(const ChangeCost& cost) {
+  switch (cost.source) {
+    case CostSource::figure:
+      return figure_cost_rank(row_of(cost.value.figure));
+    case CostSource::total:
+      return CostRank::total;
+    case CostSource::unprocessed:
+      return CostRank::unprocessed;
+  }
+  std::unreachable();
+}
+
+// Orders the costs by severity (loss, reordering, duplication, delay), and then by rank. If both are equal, a figure
+// that the summary shows comes before one that it hides.
 void order_costs(std::vector<ChangeCost>& costs, std::int64_t sent) {
   const std::int64_t one_percent = sent / 100;
-  const auto rank = [&](const ChangeCost& cost) {
-    SymptomSeverity severity = severity_of(cost.kind);
-    CostRole role = cost.role;
-    if (severity == SymptomSeverity::duplication && cost.increase() <= one_percent) {
-      severity = SymptomSeverity::delay;
-      role = std::max(role, CostRole::minor);
-    }
+  const auto sort_key = [&](const ChangeCost& cost) {
+    const SymptomSeverity severity = severity_of(cost.kind);
     const bool is_hidden = !cost.value.in_summary;
-    return std::tuple{severity, role, is_hidden};
+    // A few additional duplicates count as a delay, and their rank is `minor` at best.
+    const bool adds_few_duplicates = severity == SymptomSeverity::duplication && cost.increase() <= one_percent;
+    if (adds_few_duplicates)
+      return std::tuple{SymptomSeverity::delay, std::max(cost_rank(cost), CostRank::minor), is_hidden};
+    return std::tuple{severity, cost_rank(cost), is_hidden};
   };
-  stable_order(costs, [&](const ChangeCost& a, const ChangeCost& b) { return rank(a) < rank(b); });
+  stable_order(costs, [&](const ChangeCost& a, const ChangeCost& b) { return sort_key(a) < sort_key(b); });
 }
 
 // Drops the costs of the whole run that other costs already show.
@@ -84,7 +140,8 @@ void drop_repeated_run_costs(std::vector<ChangeCost>& costs) {
 }
 
 // One statement for each client. A harm to records comes first, then a lower send rate, and then a delay, because the
-// rate says more than a latency for a producer that awaits each send. `costs` must be ordered.
+// rate says more than a latency for a producer that awaits each send. order_costs() must have ordered `costs`, so
+// that the harms to records precede the first delay.
 std::vector<Message> one_for_each_client(const std::vector<ChangeCost>& costs, const Result& before,
                                          const Result& after) {
   std::vector<Message> statements;

@@ -25,7 +25,7 @@ struct ProblemMetricCall {
   bool is_inside_max = false;
 };
 
-// The first such call in the expression, in the order of the text.
+// The first call of a metric that measures a problem, in the order of the expression's text.
 std::optional<ProblemMetricCall> find_metric(const Expression& expression) {
   if (expression.kind == Expression::Kind::name) {
     std::vector<std::string_view> first_words;
@@ -85,18 +85,21 @@ std::optional<bool> is_too_low(const Result& result, const ExpectationResult& ex
   return may_be_low;
 }
 
-// A pipeline is no such client, because it also reads.
+// Whether the client is a producer that reads no records. A pipeline both produces and reads.
 bool only_produces(const Result& result, const std::string& client) {
-  const auto is_client = [&](const auto& producer) { return without_instance(producer.first) == client; };
-  return std::ranges::any_of(result.records, is_client) && find_figures(result.delivery, client) == nullptr;
+  if (find_figures(result.delivery, client) != nullptr) return false;
+  for (const auto& [producer, records] : result.records)
+    if (without_instance(producer) == client) return true;
+  return false;
 }
 
-// Whether the lost or failed records of another producer can explain a client's metric that has the list `kinds`. A
-// long list belongs to a count of records, such as `delivered`. A producer's own count does not depend on the others.
-bool other_producer_can_explain(const Result& result, const std::string& client,
-                                const std::vector<SymptomKind>& kinds) {
-  constexpr std::size_t kLongestShortList = 3;
-  return kinds.size() > kLongestShortList && !only_produces(result, without_instance(client));
+// Whether a finding of this kind can explain the metric of `client`, even if the finding belongs to another client.
+bool other_client_can_explain(const Result& result, const MetricProblems& problems, SymptomKind kind,
+                              const std::string& client) {
+  if (kind == SymptomKind::retained) return true;  // retained records belong to a topic
+  if (!is_missing_for_all_clients(kind) || !problems.depends_on_all_producers) return false;
+  // A producer's own count does not depend on the other producers.
+  return !only_produces(result, without_instance(client));
 }
 
 // The client whose findings of this kind are searched first. Empty means any client.
@@ -105,20 +108,20 @@ std::string first_client_to_search(const Result& result, SymptomKind kind, const
   return client.empty() ? most_affected_client(result, kind) : client;
 }
 
-// Whether the finding is a minor wait, as clients have in healthy runs too.
+// Whether the finding is a minor wait, as clients have in healthy runs too. A minor finding has a weight of 0.
 bool is_routine_wait(const Finding& finding, SymptomKind kind) {
   const bool is_wait =
       severity_of(kind) == SymptomSeverity::delay && kind != SymptomKind::retained && kind != SymptomKind::errors;
   return is_wait && finding.weight == 0 && finding.scope != Finding::Scope::end_of_run;
 }
 
-// Gives the symptom the first of these kinds that has a finding, and that finding's client.
-void choose_kind(const Result& result, const std::vector<SymptomKind>& kinds, Symptom& symptom) {
+// Gives the symptom the first of `kinds` that has a finding, and that finding's client. `kinds` is one of the two lists
+// of `problems`.
+void choose_kind_and_client(const Result& result, const MetricProblems& problems, const std::vector<SymptomKind>& kinds,
+                            Symptom& symptom) {
   for (const SymptomKind kind : kinds) {
     Symptom candidate{.kind = kind, .client = first_client_to_search(result, kind, symptom.client)};
-    const bool may_be_of_others =
-        kind == SymptomKind::retained ||
-        (is_missing_for_all_clients(kind) && other_producer_can_explain(result, symptom.client, kinds));
+    const bool may_be_of_others = other_client_can_explain(result, problems, kind, symptom.client);
     if (may_be_of_others && select(result, candidate).finding == nullptr)
       candidate.client = most_affected_client(result, kind);
     const Finding* finding = select(result, candidate).finding;
@@ -156,8 +159,8 @@ std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom&
   return nearest->scope;
 }
 
-// The symptom of the summary's figure whose value the metric returns, with the expectation of `unclassified`. Returns
-// nothing for other metrics.
+// If the metric returns a figure of the summary, this is the symptom of that figure. The symptom takes over the
+// expectation from `unclassified`, which has no kind yet. Returns nothing for any other metric.
 std::optional<Symptom> symptom_of_summary_metric(const Result& result, const std::string& metric,
                                                  const std::string& client, const Symptom& unclassified) {
   const FigureRow* row = summary_figure(metric);
@@ -201,11 +204,12 @@ std::optional<Symptom> measured_symptom(const Result& result, const ExpectationR
 
   symptom.kind = kinds.front();  // this kind stays if no kind has a finding
   symptom.client = client;
+  // The metrics `overcounted` and `undercounted` measure the counts in a state store at the end of the run.
   if (metric == wrong_count_metric(symptom.kind)) {
     symptom.scope = Finding::Scope::end_of_run;
     return symptom;
   }
-  choose_kind(result, kinds, symptom);
+  choose_kind_and_client(result, problems, kinds, symptom);
 
   const bool is_lag = symptom.kind == SymptomKind::lag;
   const bool measures_only_lag = is_lag && kinds.size() == 1;

@@ -1,4 +1,4 @@
-// select() takes the finding of a listed problem from Result::problems. For any other symptom it has three steps:
+// If Result::problems lists the symptom, select() takes the finding from that entry. Otherwise it has three steps:
 // 1. It collects the findings of the symptom's kind and client.
 // 2. It drops those that measure something else, such as another order, another metric or the start-up of a group.
 // 3. It chooses one finding by a rule for the kind.
@@ -22,7 +22,7 @@ using Scope = Finding::Scope;
 using Findings = std::vector<const Finding*>;
 
 // The largest finding of the first scope in `scopes` that has any.
-const Finding* by_scope(const Findings& findings, std::initializer_list<Scope> scopes) {
+const Finding* largest_in_first_scope(const Findings& findings, std::initializer_list<Scope> scopes) {
   for (const Scope scope : scopes) {
     const Finding* largest = nullptr;
     for (const Finding* finding : findings)
@@ -33,7 +33,7 @@ const Finding* by_scope(const Findings& findings, std::initializer_list<Scope> s
 }
 
 // Selects the largest finding of the cause that affects the most records.
-Selection by_cause(const Findings& findings) {
+Selection select_by_main_cause(const Findings& findings) {
   std::map<Cause, std::int64_t> totals;
   Selection selection;
   for (const Finding* finding : findings) {
@@ -59,19 +59,22 @@ bool is_negligible_final_lag(const Finding& at_end, const Finding* peak) {
   return peak != nullptr && peak->weight > 0 && at_end.amount * kLargePeakFactor < peak->amount;
 }
 
-// A group that falls behind comes first, then a lag that remains at the end, and then the peak.
+// A group that falls behind during the traffic comes first, then a lag that remains at the end, and then the peak.
 const Finding* select_lag(const Result& result, const Findings& findings) {
-  const Finding* with_traffic = by_scope(findings, {Scope::end_of_traffic, Scope::incident});
-  if (with_traffic != nullptr && !keeps_up(result, with_traffic->client, with_traffic->amount)) return with_traffic;
+  const Finding* during_traffic = largest_in_first_scope(findings, {Scope::end_of_traffic, Scope::incident});
+  if (during_traffic != nullptr && !keeps_up(result, during_traffic->client, during_traffic->amount))
+    return during_traffic;
 
-  const Finding* peak = by_scope(findings, {Scope::maximum});
-  // In a run that is cut off with the traffic, a lag at the end is normal.
-  const Finding* at_end = result.cut_off ? nullptr : by_scope(findings, {Scope::end_of_run});
+  const Finding* peak = largest_in_first_scope(findings, {Scope::maximum});
+  // In a run that is cut off when its traffic ends, a lag at the end is normal.
+  const Finding* at_end = result.cut_off ? nullptr : largest_in_first_scope(findings, {Scope::end_of_run});
   if (at_end != nullptr) return is_negligible_final_lag(*at_end, peak) ? peak : at_end;
 
-  if (peak == nullptr) return with_traffic;
-  const bool has_known_cause = with_traffic != nullptr && with_traffic->explanation.cause != Cause::unknown;
-  return has_known_cause && peak->weight <= 0 ? with_traffic : peak;
+  if (peak == nullptr) return during_traffic;
+  // A lag with a known cause says more than a minor peak.
+  const bool has_known_cause = during_traffic != nullptr && during_traffic->explanation.cause != Cause::unknown;
+  const bool peak_is_minor = peak->weight <= 0;
+  return has_known_cause && peak_is_minor ? during_traffic : peak;
 }
 
 // Keeps only the preferred findings. If no finding is preferred, all stay.
@@ -81,7 +84,11 @@ void prefer(Findings& findings, const std::function<bool(const Finding&)>& is_pr
 }
 
 // Several findings count the same records: in the order of a key or of a producer, and on delivery or in processing.
-// An expectation tells which order is meant.
+// Three preferences choose among them, the strongest first:
+// 1. A finding has the amount that the expectation has measured. `expected` is null if there is no expectation.
+// 2. A finding is not about the order of a producer. This is skipped if the amount has matched and the expectation
+//    does not ask for keys.
+// 3. A finding is about the order of a key if the expectation asks for keys, and about another order otherwise.
 void keep_one_order(Findings& findings, const ExpectationResult* expected) {
   const auto has_measured_amount = [&](const Finding& finding) {
     return expected != nullptr && finding.amount == expected->measured.number;
@@ -92,7 +99,6 @@ void keep_one_order(Findings& findings, const ExpectationResult* expected) {
   prefer(findings, has_measured_amount);
   if (!amount_decides || asks_for_keys)
     prefer(findings, [](const Finding& finding) { return finding.type() != FindingType::producer_order; });
-  // The order of a key is preferred if the expectation asks for it, and avoided otherwise.
   prefer(findings, [&](const Finding& finding) { return (finding.type() == FindingType::key_order) == asks_for_keys; });
 }
 
@@ -107,9 +113,9 @@ void keep_findings_for_metric(Findings& findings, const Symptom& symptom) {
 // The p99 latency, unless the start-up of a group accounts for it and the median is high too. Records that were written
 // before the group started say nothing about the usual latency.
 const Finding* select_latency(const Result& result, const Findings& findings) {
-  const Finding* p99 = by_scope(findings, {Scope::p99});
+  const Finding* p99 = largest_in_first_scope(findings, {Scope::p99});
   if (p99 == nullptr) return nullptr;
-  const Finding* median = by_scope(findings, {Scope::median});
+  const Finding* median = largest_in_first_scope(findings, {Scope::median});
   const bool p99_is_of_start_up = p99->entries.empty() && is_start_up_wait(result, p99->client, Duration{p99->amount});
   const bool median_is_high = median != nullptr && median->weight > 0;
   return p99_is_of_start_up && median_is_high ? median : p99;
@@ -135,8 +141,8 @@ void drop_minor_unexplained_waits(Findings& findings) {
 
 // The longest stall if it makes up at least half of the slowest record's wait, and otherwise that record.
 const Finding* select_wait(const Findings& findings) {
-  const Finding* stall = by_scope(findings, {Scope::incident});
-  const Finding* slowest = by_scope(findings, {Scope::maximum});
+  const Finding* stall = largest_in_first_scope(findings, {Scope::incident});
+  const Finding* slowest = largest_in_first_scope(findings, {Scope::maximum});
   if (stall == nullptr) return slowest;
   if (slowest == nullptr) return stall;
   return stall->amount * 2 >= slowest->amount ? stall : slowest;
@@ -177,7 +183,7 @@ Selection largest_part(const Result& result, const Problem& problem) {
 
 bool is_made_for(const Finding& finding, const Symptom& symptom) {
   if (finding.only_for.empty() || !symptom.condition) return false;
-  // The figure max_end_to_end measures the metric end_to_end, for example.
+  // The end of the name decides, so that a finding for `end_to_end` also explains `max_end_to_end`.
   return std::ranges::any_of(expressions_in(*symptom.condition), [&](const Expression* expression) {
     return expression->kind == Expression::Kind::name && expression->text.ends_with(finding.only_for);
   });
@@ -192,7 +198,7 @@ Selection select(const Result& result, const Symptom& symptom) {
   Findings findings = findings_matching(result, symptom);
   if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, symptom));
   keep_findings_for_metric(findings, symptom);
-  if (symptom.scope) return {.finding = by_scope(findings, {*symptom.scope, Scope::incident})};
+  if (symptom.scope) return {.finding = largest_in_first_scope(findings, {*symptom.scope, Scope::incident})};
   if (kind == SymptomKind::latency) return {.finding = select_latency(result, findings)};
 
   // An expectation measures the start-up and minor waits too, so their findings stay for it.
@@ -202,8 +208,8 @@ Selection select(const Result& result, const Symptom& symptom) {
   }
   if (kind == SymptomKind::outage) return {.finding = select_wait(findings)};
   if (kind == SymptomKind::lag) return {.finding = select_lag(result, findings)};
-  if (is_time(kind)) return {.finding = by_scope(findings, {Scope::incident, Scope::maximum})};
-  return by_cause(findings);
+  if (is_time(kind)) return {.finding = largest_in_first_scope(findings, {Scope::incident, Scope::maximum})};
+  return select_by_main_cause(findings);
 }
 
 std::int64_t amount(const Result& result, const Symptom& symptom) {

@@ -26,7 +26,8 @@ std::int64_t amount(const Result& result, const Symptom& symptom);
 /// Whether the finding that explains the symptom belongs to the start-up of a group.
 bool is_start_up_effect(const Result& result, const Symptom& symptom);
 
-/// Whether the analysis has made this finding for the metric of the symptom's expectation.
+/// Whether the analysis has made this finding only for the metric of the symptom's expectation. Finding::only_for
+/// names that metric.
 bool is_made_for(const Finding& finding, const Symptom& symptom);
 
 }  // namespace kafkasim::sim

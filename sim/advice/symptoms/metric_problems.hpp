@@ -16,6 +16,8 @@ struct MetricProblems {
   std::vector<SymptomKind> too_high{};
   std::vector<SymptomKind> too_low{};
   std::string_view client{};  // if set, only the findings of this client explain the metric
+  /// The lost or failed records of any producer can lower the metric, unless the metric is that of a single producer.
+  bool depends_on_all_producers = false;
 };
 
 /// The row for a call of a metric, or null if the metric measures no problem. `arguments` has the first word of each
@@ -25,7 +27,7 @@ const MetricProblems* problems_of_metric(std::string_view metric, std::span<cons
 /// The figure of the run's summary whose value the metric returns. Null if the metric is measured in another way.
 const FigureRow* summary_figure(std::string_view metric);
 
-/// Whether the metric is listed as one that measures no problem. Each metric is listed here or has a row, but not both.
+/// Whether the metric is listed as one that measures no problem. problems_of_metric() returns null for it.
 bool measures_no_problem(std::string_view metric);
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,5 @@
-// The totals of a run by which a rerun is compared with the original one.
+// The totals of a run by which a rerun is compared with the original one. `before` is the original run, and `after` is
+// the rerun with a change.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,7 @@ struct ProducerCost {
   Duration longest_outage{};  // the longest write outage
   std::int64_t acked = 0;
 };
-/// If `client` is not a producer, the worst values of all producers count.
+/// If `client` is not a producer, the times are the worst of all producers, and `acked` is their sum.
 ProducerCost producer_cost(const Result& result, const std::string& client);
 
 /// The records that the scenario's own producers sent. Pipelines and the retry or dead letter producers of consumers do

@@ -38,10 +38,10 @@ struct Symptom {
   // These are set if the symptom is a failed expectation. A fix must then make it pass.
   std::optional<std::size_t> expectation{};  // an index into Result::expectations
   std::string expected{};                    // its text, which identifies it in other runs
-  std::shared_ptr<const Line> condition{};   // that text without a label; null if it is no condition
+  std::shared_ptr<const Line> condition{};   // the parsed text, without a label; null if it has no comparison
   bool of_call = false;                      // it is a `gets` check, which a result lists only if it fails
   bool expects_more = false;                 // too little of the problem occurred, so there is nothing to prevent
-  bool too_low = false;                      // its value must rise, as that of `acked` may
+  bool too_low = false;                      // its measured value is below the expected one
   bool unrelated = false;                    // its metric measures no known kind of symptom
 
   // These narrow the choice of the finding.
@@ -58,7 +58,7 @@ struct Symptom {
   std::int64_t baseline = 0;              // the value of `metric` in the original run
   bool counts_processing = false;         // `metric` counts records that are processed again, not all redeliveries
   Instant first_fault = kNever;           // the time of the first fault that `finding` blames
-  std::set<std::string> fault_targets{};  // the number and the roles of the hosts that the faults hit
+  std::set<std::string> fault_targets{};  // describes the hosts that the faults hit, to compare them across reruns
 };
 
 /// Whether the symptom is that the counts in a state store are too high (`duplicated`) or too low (`skipped`).

@@ -2,6 +2,12 @@
 // - A figure is a value of the summary, such as the longest write outage of a producer.
 // - A finding is one occurrence of a problem, with its cause. A finding with a weight of 0 is minor.
 // - A listed problem is an entry of Result::problems. It joins the findings behind one figure of one client.
+//
+// asked_symptom() takes one of these paths, depending on what the subject names:
+// - An expectation leads to expectation_symptom().
+// - A figure leads to figure_symptom(), which tries the listed problem, then a lag or latency, and then the kind.
+// - A kind leads to named_symptom(), which tries each kind that the word can mean.
+// - An empty subject leads to default_symptom(), which tries the failed expectations and then the listed problems.
 #include "sim/advice/symptoms/symptom_choice.hpp"
 
 #include <algorithm>
@@ -17,6 +23,9 @@
 
 namespace kafkasim::sim {
 namespace {
+
+// The number of a symptom if the user has not asked for a certain outage or pause, as in "outage:2".
+constexpr std::size_t kUnnumberedSymptom = 0;
 
 // The symptoms of the client's failed expectations, in the order of the scenario.
 std::vector<Symptom> failed_expectation_symptoms(const Result& result, const std::string& client) {
@@ -52,7 +61,7 @@ const Problem* first_problem(const Result& result, SymptomKind kind, const std::
 
 // Links the symptom to the listed problem that has the same main finding, if there is one.
 Symptom with_listed_problem(const Result& result, Symptom symptom) {
-  if (symptom.number != 0) return symptom;
+  if (symptom.number != kUnnumberedSymptom) return symptom;
   const Finding* finding = select(result, symptom).finding;
   if (finding == nullptr) return symptom;
   for (const Problem& problem : result.problems)
@@ -70,7 +79,7 @@ std::vector<SymptomKind> meanings_of(SymptomKind asked, std::size_t number) {
   if (asked == failed) return {failed, uncertain, errors};
   if (asked == duplicated) return {duplicated, aborted};
   if (asked == skipped) return {skipped, passed};
-  if (asked == pause && number == 0) return {pause, outage};
+  if (asked == pause && number == kUnnumberedSymptom) return {pause, outage};
   if (asked == outage) return {outage, blocked};
   return {asked};
 }
@@ -108,7 +117,7 @@ std::optional<Symptom> symptom_of_kind(const Result& result, SymptomKind kind, s
   if (!has_occurred) return std::nullopt;
   if (finding != nullptr) {
     // The next meaning of the word `outage` is `blocked`, which is then the better answer.
-    const bool is_longest_outage = kind == SymptomKind::outage && number == 0;
+    const bool is_longest_outage = kind == SymptomKind::outage && number == kUnnumberedSymptom;
     if (is_longest_outage && is_less_than_blocked_call(result, *finding, client)) return std::nullopt;
     if (symptom.client.empty()) symptom.client = without_instance(finding->client);
     if (kind == SymptomKind::lag || kind == SymptomKind::latency) symptom.scope = finding->scope;
@@ -141,6 +150,13 @@ Figure explained_figure(const Result& result, Figure asked, const std::string& c
   return asked == Figure::twice ? Figure::processed_twice : main_reason_for_missing_records(result, client);
 }
 
+// The sections of the summary whose figures a finding on lag or latency can explain.
+bool may_be_lag_or_latency(const FigureRow& row) {
+  constexpr TableSection kSections[] = {TableSection::lag, TableSection::latency, TableSection::other,
+                                        TableSection::expectations};
+  return std::ranges::contains(kSections, row.section);
+}
+
 // The symptom for a figure of lag or latency. Its scope, such as the maximum or the p99, is that of the finding whose
 // amount is nearest to the figure's value.
 std::optional<Symptom> nearest_lag_or_latency(const Result& result, const FigureValue& value) {
@@ -161,16 +177,15 @@ std::optional<Symptom> nearest_lag_or_latency(const Result& result, const Figure
 // A symptom of the kind that the figure measures. A group counts the records that were lost, failed or duplicated
 // before they reached it, but the findings on those records belong to a producer.
 std::optional<Symptom> symptom_of_same_kind(const Result& result, Figure figure, const std::string& client) {
-  constexpr std::size_t kNoNumber = 0;
   const std::string any_client;
   const SymptomKind kind = row_of(figure).why.value();
   // Lost dead letters are the exception, because their producer has the group's own name.
   if (kind == SymptomKind::lost && figure != Figure::missing_dead_letter_lost)
-    return named_symptom(result, kind, kNoNumber, any_client);
-  if (std::optional<Symptom> own = named_symptom(result, kind, kNoNumber, client)) return own;
+    return named_symptom(result, kind, kUnnumberedSymptom, any_client);
+  if (std::optional<Symptom> own = named_symptom(result, kind, kUnnumberedSymptom, client)) return own;
   const bool may_be_of_producer = figure == Figure::missing_failed || figure == Figure::processed_twice;
   if (!may_be_of_producer) return std::nullopt;
-  return named_symptom(result, kind, kNoNumber, any_client);
+  return named_symptom(result, kind, kUnnumberedSymptom, any_client);
 }
 
 std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kind, const std::string& client) {
@@ -200,7 +215,7 @@ std::optional<Symptom> default_symptom(const Result& result, const std::string& 
     if (matches_client(problem.client, client)) return problem_symptom(result, problem);
     // A problem covers all instances of a client, and the user can ask about one of them.
     if (!problem.client.empty() && matches_client(client, problem.client))
-      if (std::optional<Symptom> own = named_symptom(result, problem.kind, 0, client)) return own;
+      if (std::optional<Symptom> own = named_symptom(result, problem.kind, kUnnumberedSymptom, client)) return own;
   }
   return std::nullopt;
 }
@@ -238,7 +253,7 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
     return asked;
   }
 
-  if (number != 0) return std::nullopt;
+  if (number != kUnnumberedSymptom) return std::nullopt;
   if (const Problem* listed = first_problem(result, asked_kind, client)) return problem_symptom(result, *listed);
   return std::nullopt;
 }
@@ -248,13 +263,12 @@ std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const
   const FigureRow& row = row_of(figure);
   const std::optional<FigureValue> value = highest_value(result, figure, client);
   if (!row.why || !value || value->amount == 0) return std::nullopt;
-  // No record has come to harm, so there is no finding.
+  // Records that were only at risk have come to no harm, so they have no finding.
   if (figure == Figure::at_risk) return Symptom{.kind = *row.why, .client = value->client, .figure = figure};
   std::optional<Symptom> symptom;
   for (const Problem& problem : result.problems)
     if (problem.figure == value->figure && problem.client == value->client) symptom = problem_symptom(result, problem);
-  const bool may_be_lag_or_latency = row.section >= TableSection::lag;
-  if (!symptom && may_be_lag_or_latency) symptom = nearest_lag_or_latency(result, *value);
+  if (!symptom && may_be_lag_or_latency(row)) symptom = nearest_lag_or_latency(result, *value);
   if (!symptom) symptom = symptom_of_same_kind(result, figure, value->client);
   if (symptom) symptom->figure = figure;
   return symptom;

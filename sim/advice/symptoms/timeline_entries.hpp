@@ -1,4 +1,5 @@
-// Helpers for finding out which timeline entries led to a symptom.
+// To find the timeline entries that led to a symptom, `why` chooses suspects, reruns the scenario without them, and
+// names them in its answer. This file has the functions on entries for those three steps.
 #pragma once
 
 #include <cstddef>
