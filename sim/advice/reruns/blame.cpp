@@ -17,21 +17,21 @@ bool metric_moves(std::int64_t before, std::int64_t after) {
   return std::abs(after - before) > std::max(before, after) / kNoiseDivisor;
 }
 
-// Keeps the outcome of each set of entries, so that no run is repeated.
-class KnownTrials {
+// Keeps the outcome of each removal, so that no run is repeated.
+class RemovalOutcomeCache {
  public:
-  explicit KnownTrials(const EntryReruns& reruns) : reruns_{reruns} {}
+  explicit RemovalOutcomeCache(const EntryReruns& reruns) : reruns_{reruns} {}
 
   void run(std::vector<EntrySet> removals) {
-    std::erase_if(removals, [&](const EntrySet& removal) { return trials_.contains(removal); });
-    const std::vector<EntryTrial> outcomes = reruns_(removals);
-    for (std::size_t i = 0; i < removals.size(); ++i) trials_[removals[i]] = outcomes[i];
+    std::erase_if(removals, [&](const EntrySet& removal) { return outcomes_.contains(removal); });
+    const std::vector<EntryTrial> results = reruns_(removals);
+    for (std::size_t i = 0; i < removals.size(); ++i) outcomes_[removals[i]] = results[i];
   }
-  const EntryTrial& at(const EntrySet& removal) const { return trials_.at(removal); }
+  const EntryTrial& at(const EntrySet& removal) const { return outcomes_.at(removal); }
 
  private:
   const EntryReruns& reruns_;
-  std::map<EntrySet, EntryTrial> trials_;
+  std::map<EntrySet, EntryTrial> outcomes_;
 };
 
 // The sets of entries that may mask the effect of `entry`, in the order in which they are tried: each other suspect,
@@ -51,28 +51,30 @@ std::vector<EntrySet> masking_candidates(std::size_t entry, const Finding& findi
   return candidates;
 }
 
-// Looks for a candidate in whose absence the entry does raise the metric, and records the first one in `effect`.
-void find_masking_entries(const std::vector<EntrySet>& candidates, KnownTrials& trials, EntryEffect& effect) {
+// Finds the first candidate that masks the entry, and records it in `effect`. A candidate masks the entry if the entry
+// raises the metric once the candidate is left out.
+void find_masking_entries(const std::vector<EntrySet>& candidates, RemovalOutcomeCache& known, EntryEffect& effect) {
   for (const EntrySet& others : candidates) {
     EntrySet others_and_entry = others;
     others_and_entry.insert(effect.entry);
-    trials.run({others, others_and_entry});
-    const std::optional<std::int64_t> with_entry = trials.at(others).remaining;
-    const std::optional<std::int64_t> without_entry = trials.at(others_and_entry).remaining;
+    known.run({others, others_and_entry});
+    // Both reruns lack `others`, so they differ only in the entry.
+    const std::optional<std::int64_t> with_entry = known.at(others).remaining;
+    const std::optional<std::int64_t> without_entry = known.at(others_and_entry).remaining;
     if (!with_entry || !without_entry) {
       effect.kind = EntryEffect::Kind::unknown;
     } else if (*without_entry < *with_entry && metric_moves(*with_entry, *without_entry)) {
       effect.kind = EntryEffect::Kind::moves_masked;
       effect.others = others;
-      effect.trial = trials.at(others_and_entry);
+      effect.without_entry_and_others = known.at(others_and_entry);
       return;
     }
   }
 }
 
-EntryEffect::Kind single_effect_kind(const EntryTrial& trial, std::int64_t baseline) {
-  if (!trial.remaining) return EntryEffect::Kind::unknown;
-  const bool moves = trial.removes_symptom || metric_moves(baseline, *trial.remaining);
+EntryEffect::Kind single_effect_kind(const EntryTrial& outcome, std::int64_t original_amount) {
+  if (!outcome.remaining) return EntryEffect::Kind::unknown;
+  const bool moves = outcome.removes_symptom || metric_moves(original_amount, *outcome.remaining);
   return moves ? EntryEffect::Kind::moves : EntryEffect::Kind::none;
 }
 
@@ -84,9 +86,9 @@ bool resembles_original_run(const Symptom& symptom, const Result& before, const 
          is_within_a_tenth(pause_before.count(), pause_after.count());
 }
 
-EntryTrial trial_of(const Symptom& symptom, const Result& before, const WhatIfRun& after) {
+EntryTrial outcome_of_removal(const Symptom& symptom, const Result& before, const WhatIfRun& after) {
   if (after.unfinished) return {};
-  const bool removes_symptom = is_prevented(symptom, symptom.baseline, after);
+  const bool removes_symptom = meets_symptom_limit(symptom, symptom.baseline, after);
   return {.remaining = after.remaining,
           .removes_symptom = removes_symptom,
           .has_side_effects = reads_nothing(symptom, after.result) || keeps_a_problem(symptom, before, after.result),
@@ -94,16 +96,16 @@ EntryTrial trial_of(const Symptom& symptom, const Result& before, const WhatIfRu
           .is_similar = !removes_symptom && resembles_original_run(symptom, before, after)};
 }
 
-// Returns one trial for each set of entries.
-std::vector<EntryTrial> try_without(Reruns& reruns, const std::vector<EntrySet>& removals) {
+// Returns one outcome for each removal.
+std::vector<EntryTrial> run_removals(Reruns& reruns, const std::vector<EntrySet>& removals) {
   const std::size_t affordable = reruns.plan.affordable(removals.size(), *reruns.before);
   std::vector<Rerun> requests(affordable, reruns.without_change());
   for (std::size_t i = 0; i < affordable; ++i) requests[i].without = removals[i];
-  std::vector<EntryTrial> trials;
+  std::vector<EntryTrial> results;
   for (const WhatIfRun* after : reruns.get_all(requests))
-    trials.push_back(trial_of(reruns.symptom, *reruns.before, *after));
-  trials.resize(removals.size());  // the trials beyond the budget count as unfinished
-  return trials;
+    results.push_back(outcome_of_removal(reruns.symptom, *reruns.before, *after));
+  results.resize(removals.size());  // the reruns beyond the budget count as unfinished
+  return results;
 }
 
 // If the problem is a sum, such as all lost records, the reruns measure the whole sum. A fault after the finding can
@@ -132,19 +134,22 @@ std::vector<std::size_t> suspects_of(const Reruns& reruns, const Finding& findin
 
 }  // namespace
 
-std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t baseline,
+std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t original_amount,
                                        const std::vector<std::size_t>& suspects, const EntryReruns& reruns) {
-  KnownTrials trials{reruns};
+  RemovalOutcomeCache known{reruns};
   std::vector<EntrySet> singles;
   for (const std::size_t entry : suspects) singles.push_back({entry});
-  trials.run(singles);
+  known.run(singles);
 
   std::vector<EntryEffect> effects;
   for (const std::size_t entry : suspects) {
-    const EntryTrial& alone = trials.at({entry});
-    EntryEffect effect{.kind = single_effect_kind(alone, baseline), .entry = entry, .trial = alone, .alone = alone};
+    const EntryTrial& outcome = known.at({entry});
+    EntryEffect effect{.kind = single_effect_kind(outcome, original_amount),
+                       .entry = entry,
+                       .without_entry = outcome,
+                       .without_entry_and_others = outcome};
     if (effect.kind == EntryEffect::Kind::none && finding.entries.contains(entry))
-      find_masking_entries(masking_candidates(entry, finding, suspects), trials, effect);
+      find_masking_entries(masking_candidates(entry, finding, suspects), known, effect);
     effects.push_back(effect);
   }
   return effects;
@@ -158,7 +163,7 @@ std::vector<Rerun> first_blame_reruns(const Reruns& reruns, const Finding& findi
 }
 
 Blame test_blame(Reruns& reruns, const Finding& finding) {
-  const EntryReruns without = [&](const std::vector<EntrySet>& removals) { return try_without(reruns, removals); };
+  const EntryReruns without = [&](const std::vector<EntrySet>& removals) { return run_removals(reruns, removals); };
   const std::vector<EntryEffect> effects =
       entry_effects(finding, reruns.symptom.baseline, suspects_of(reruns, finding), without);
   return report_blame(*reruns.scenario, reruns.symptom, finding, effects);

@@ -1,7 +1,7 @@
 // Reruns a scenario without its faults, and says how each one moves the symptom's metric.
 //
 // A finding "blames" the timeline entries in Finding::entries. The "suspects" are these entries and a few others that
-// are close in time. A "trial" is a rerun without some of the suspects.
+// are close in time. A "removal" is a set of suspects that one rerun leaves out.
 #pragma once
 
 #include <functional>
@@ -19,7 +19,7 @@ using EntrySet = std::set<std::size_t>;  // indices into Scenario::timeline
 /// The outcome of a run without some timeline entries.
 struct EntryTrial {
   std::optional<std::int64_t> remaining{};  // the symptom's metric; none if the run did not finish
-  bool removes_symptom = false;             // the run meets the same condition as a fix
+  bool removes_symptom = false;             // meets_symptom_limit() in prevention.hpp is true for the run
   bool has_side_effects = false;            // another serious problem occurs, or a group receives nothing
   std::string expectation_value{};          // the printed value of the symptom's expectation, if it has one
   bool is_similar = false;  // the metric and the sum of the pauses are within a tenth of the original run
@@ -35,18 +35,18 @@ struct EntryEffect {
   };
   Kind kind = Kind::unknown;
   std::size_t entry = 0;
-  EntrySet others{};   // the entries that mask the effect; empty unless the kind is `moves_masked`
-  EntryTrial trial{};  // the run without the entry and `others`
-  EntryTrial alone{};  // the run without only the entry
+  EntryTrial without_entry{};
+  EntrySet others{};                      // the entries that mask the effect; empty unless the kind is `moves_masked`
+  EntryTrial without_entry_and_others{};  // equals `without_entry` if `others` is empty
 };
 
-/// Runs a scenario without each of these sets of entries, and returns the trials in the same order.
+/// Reruns a scenario once for each removal, and returns the outcomes in the same order.
 using EntryReruns = std::function<std::vector<EntryTrial>(const std::vector<EntrySet>&)>;
 
-/// Returns the effect of each suspect. An entry that the finding blames, and that has no
-/// effect alone, is also left out together with each other suspect, and with all of them.
-/// `baseline` is the metric of the original run.
-std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t baseline,
+/// Returns the effect of each suspect. If leaving out a blamed entry has no effect, another entry may mask that effect:
+/// for example, each of two crashes suffices to cause an outage. The entry is then also left out together with other
+/// suspects. `original_amount` is the symptom's metric in the original run.
+std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t original_amount,
                                        const std::vector<std::size_t>& suspects, const EntryReruns& reruns);
 
 /// The outcome of all reruns that test a finding.
@@ -59,7 +59,7 @@ struct Blame {
 /// The reruns with which test_blame() begins.
 std::vector<Rerun> first_blame_reruns(const Reruns& reruns, const Finding& finding);
 
-/// Runs the trials for the suspects of the finding, and reports their effects.
+/// Reruns the scenario without the suspects of the finding, and reports their effects.
 Blame test_blame(Reruns& reruns, const Finding& finding);
 
 }  // namespace kafkasim::sim

@@ -17,15 +17,15 @@ class BlameReport {
       : scenario_{scenario}, symptom_{symptom}, finding_{finding} {}
 
   void add(const EntryEffect& effect) {
-    const EntryTrial& trial = effect.alone;
-    if (!trial.remaining) {
+    const EntryTrial& outcome = effect.without_entry;
+    if (!outcome.remaining) {
       if (is_likely_cause(effect.entry)) has_untested_cause_ = true;
       return;
     }
-    if (trial.has_side_effects && !is_likely_cause(effect.entry)) return;
+    if (outcome.has_side_effects && !is_likely_cause(effect.entry)) return;
 
-    if (is_fault(effect.entry) && trial.is_similar) without_effect_.insert(effect.entry);
-    if (trial.removes_symptom && !trial.has_side_effects) needed_.push_back(text_of(effect.entry));
+    if (is_fault(effect.entry) && outcome.is_similar) without_effect_.insert(effect.entry);
+    if (outcome.removes_symptom && !outcome.has_side_effects) needed_.push_back(text_of(effect.entry));
     if (effect.kind == EntryEffect::Kind::moves_masked) add_joint_effect(effect);
     add_single_effect(effect);
   }
@@ -40,48 +40,51 @@ class BlameReport {
   bool is_fault(std::size_t entry) const { return scenario_.timeline[entry].verb().fault; }
   bool is_likely_cause(std::size_t entry) const { return is_blamed(entry) || is_fault(entry); }
 
-  bool leaves_nothing(const EntryTrial& trial) const {
-    return symptom_.expectation ? trial.removes_symptom : *trial.remaining == 0;
+  bool leaves_nothing(const EntryTrial& outcome) const {
+    return symptom_.expectation ? outcome.removes_symptom : *outcome.remaining == 0;
   }
 
   // Any change of a run moves the metric a little. If the finding does not blame the entry, a wait must therefore fall
   // by more than a fifth, and a count by more than half.
   bool falls_notably(const EntryEffect& effect) const {
     if (effect.kind != EntryEffect::Kind::moves) return false;
-    const std::int64_t fall = symptom_.baseline - *effect.alone.remaining;
+    const std::int64_t fall = symptom_.baseline - *effect.without_entry.remaining;
     if (is_blamed(effect.entry)) return fall > 0;
-    return fall > (is_time(symptom_.kind) ? symptom_.baseline / 5 : symptom_.baseline / 2);
+    const std::int64_t fifth = symptom_.baseline / 5, half = symptom_.baseline / 2;
+    return fall > (is_time(symptom_.kind) ? fifth : half);
   }
 
   void add_single_effect(const EntryEffect& effect) {
     const std::size_t entry = effect.entry;
-    const EntryTrial& trial = effect.alone;
+    const EntryTrial& outcome = effect.without_entry;
     const bool is_blamed_without_effect = is_blamed(entry) && effect.kind == EntryEffect::Kind::none;
-    const bool has_value = symptom_.metric || !trial.expectation_value.empty();
-    if (leaves_nothing(trial))
+    const bool has_value = symptom_.metric || !outcome.expectation_value.empty();
+    if (leaves_nothing(outcome))
       essential_entries_.insert(entry);
     else if (falls_notably(effect))
-      notable_effects_.push_back(value_without("why.falls", {entry}, trial));
+      notable_effects_.push_back(value_without("why.falls", {entry}, outcome));
     else if (is_blamed_without_effect && symptom_.metric)
-      notable_effects_.push_back(value_without("why.no-effect", {entry}, trial));
+      notable_effects_.push_back(value_without("why.no-effect", {entry}, outcome));
     else if (is_likely_cause(entry) && has_value)
-      minor_effects_.push_back(value_without("why.without", {entry}, trial));
+      minor_effects_.push_back(value_without("why.without", {entry}, outcome));
   }
 
   // Two entries can mask each other. Their set gets only one statement.
   void add_joint_effect(const EntryEffect& effect) {
-    if (*effect.trial.remaining >= symptom_.baseline) return;
+    if (*effect.without_entry_and_others.remaining >= symptom_.baseline) return;
     EntrySet entries = effect.others;
     entries.insert(effect.entry);
     if (!joint_sets_.insert(entries).second) return;
     const std::vector<std::string> masked_entry{text_of(effect.entry)};
-    joint_effects_.push_back(value_without("why.together", entries, effect.trial).set({"entry", masked_entry}));
+    joint_effects_.push_back(
+        value_without("why.together", entries, effect.without_entry_and_others).set({"entry", masked_entry}));
   }
 
   std::vector<Message> ordered_statements() const {
     std::vector<Message> statements;
     if (!essential_entries_.empty())
-      statements.push_back(about(essential_entries_.size() == 1 ? "why.needs" : "why.needs-each", essential_entries_));
+      statements.push_back(
+          message_about_entries(essential_entries_.size() == 1 ? "why.needs" : "why.needs-each", essential_entries_));
     for (const Message& statement : notable_effects_) statements.push_back(statement);
     if (statements.empty() && joint_effects_.empty()) return {};
     for (const Message& statement : minor_effects_) statements.push_back(statement);
@@ -92,7 +95,7 @@ class BlameReport {
   std::string text_of(std::size_t entry) const { return entry_text(scenario_, scenario_.timeline[entry]); }
 
   // The message `id` with the arguments that name these entries.
-  Message about(std::string_view id, const EntrySet& entries) const {
+  Message message_about_entries(std::string_view id, const EntrySet& entries) const {
     std::vector<std::string> texts, names;
     for (const std::size_t entry : entries) {
       texts.push_back(text_of(entry));
@@ -103,13 +106,13 @@ class BlameReport {
 
   // Says how much of the symptom is left without these entries. For a failed expectation, the message gives the value
   // of the expectation instead of the metric, as the rest of the answer does.
-  Message value_without(std::string_view id, const EntrySet& entries, const EntryTrial& trial) const {
-    const Message left = amount_message(symptom_.kind, *trial.remaining);
-    return about(id, entries)
+  Message value_without(std::string_view id, const EntrySet& entries, const EntryTrial& outcome) const {
+    const Message left = amount_message(symptom_.kind, *outcome.remaining);
+    return message_about_entries(id, entries)
         .set({"metric", symptom_.metric.expression()})
         .set({"before", amount_message(symptom_.kind, symptom_.baseline)})
         .set({"left", left})
-        .set({"value", trial.expectation_value.empty() ? left.text() : trial.expectation_value});
+        .set({"value", outcome.expectation_value.empty() ? left.text() : outcome.expectation_value});
   }
 
   const Scenario& scenario_;

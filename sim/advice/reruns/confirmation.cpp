@@ -17,7 +17,8 @@ bool is_worth_confirming(const Remedy& remedy, const Symptom& symptom) {
   return remedy.is<outcomes::Prevents>() || (remedy.is<outcomes::Reduces>() && !symptom.expectation);
 }
 
-// The symptom's expectation fails, or else the metric exceeds a tenth of its value with the original seed.
+// Whether the symptom's expectation fails in the run. Without an expectation, the metric must exceed a tenth of its
+// value with the original seed.
 bool shows_symptom(const WhatIfRun& run, const Symptom& symptom) {
   if (run.unfinished) return false;
   if (const ExpectationResult* expected = expectation_of(run.result, symptom)) return !expected->holds;
@@ -32,6 +33,7 @@ std::pair<std::uint64_t, std::uint64_t> seed_search_range(const WhatIfPlan& plan
   return {plan.seed + 1, plan.seed + candidates};
 }
 
+// Runs the unchanged scenario with batches of seeds, and returns the runs that show the symptom.
 // Each batch has as many seeds as are still missing. The search ends early if the range or the budget ends.
 std::vector<const WhatIfRun*> find_affected_seeds(Reruns& reruns) {
   const WhatIfPlan& plan = reruns.plan;
@@ -59,7 +61,7 @@ std::vector<const WhatIfRun*> find_affected_seeds(Reruns& reruns) {
 void count_seed(const Symptom& symptom, const WhatIfRun& before, const WhatIfRun* after, SeedCounts& counts) {
   ++counts.tested;
   if (after == nullptr || after->unfinished) return;
-  if (is_gone(symptom, before.remaining, *after) && !keeps_a_problem(symptom, before.result, after->result))
+  if (is_prevented(symptom, before.remaining, *after) && !keeps_a_problem(symptom, before.result, after->result))
     ++counts.prevented;
   if (!is_a_gain(before.remaining, after->remaining)) return;
   ++counts.lower;
@@ -100,7 +102,7 @@ ChosenSeeds choose_affected_seeds(Reruns& reruns, std::size_t changes, AffectedS
   return {.unchanged_runs = std::span{*seeds}.first(count), .wanted = uses_all_found_seeds ? plan.extra_seeds : count};
 }
 
-// All changes get the same seeds.
+// Reruns all helpful changes with the same affected seeds, and lowers the outcomes that these seeds do not confirm.
 void try_extra_seeds(Reruns& reruns, const std::vector<Remedy*>& helpful, AffectedSeeds& seeds) {
   if (helpful.empty()) return;
   const ChosenSeeds chosen = choose_affected_seeds(reruns, helpful.size(), seeds);
@@ -122,7 +124,7 @@ void try_extra_seeds(Reruns& reruns, const std::vector<Remedy*>& helpful, Affect
   }
 }
 
-// Lets idle threads begin the reruns of step 2, while the next changes get their first verdicts.
+// Lets idle threads begin the longer run and the other targets, while the next changes get their first verdicts.
 void prefetch_confirming_reruns(Reruns& reruns, const Remedy& remedy) {
   if (const std::optional<Rerun> longer = longer_rerun(reruns, remedy)) reruns.prefetch({*longer});
   reruns.prefetch(reruns_with_other_targets(reruns, remedy.proposal));

@@ -13,7 +13,7 @@
 namespace kafkasim::sim {
 namespace {
 
-void add_broker_roles(const View& view, TopicId topic, HostRoles& roles) {
+void add_broker_assignments(const View& view, TopicId topic, HostAssignments& assignments) {
   for (const TopicPartition tp : view.partitions(topic)) {
     const PartitionRegistration* partition = view.metadata().partition(tp);
     if (partition == nullptr) continue;
@@ -21,17 +21,17 @@ void add_broker_roles(const View& view, TopicId topic, HostRoles& roles) {
       const Host* host = view.broker_host(replica);
       if (host == nullptr) continue;
       const std::string name{view.names().topic(topic)};
-      roles[host->name].insert("replicates " + name);
-      if (replica == partition->leader) roles[host->name].insert("leads " + name);
+      assignments[host->name].insert("replicates " + name);
+      if (replica == partition->leader) assignments[host->name].insert("leads " + name);
     }
   }
 }
 
-void add_consumer_roles(const View& view, HostRoles& roles) {
+void add_consumer_assignments(const View& view, HostAssignments& assignments) {
   for (const auto& [name, group] : view.history().groups())
     for (const auto& [member, partitions] : group.owned)
       for (const TopicPartition tp : partitions)
-        roles[view.host(member).name].insert("consumes " + std::string{view.names().topic(tp.topic)});
+        assignments[view.host(member).name].insert("consumes " + std::string{view.names().topic(tp.topic)});
 }
 
 // Adds one fact for each host that a fault strikes. Faults that repeat are left out.
@@ -52,19 +52,20 @@ void add_counted_fact(std::string fact, std::set<std::string>& facts) {
   facts.insert(fact);
 }
 
-// Adds the roles of the hosts that the timeline entry with this index has struck.
+// Adds the assignments of the hosts that the timeline entry with this index has struck.
 //
 // If the entry names brokers, a change that moves replicas off these brokers only avoids the fault. The facts then also
-// count the brokers that replicate each topic. They do not for a rack, because moving replicas out of a rack is a fix.
-void add_role_facts(const Scenario& scenario, const Result& result, std::size_t index, const HostRoles& roles,
-                    std::set<std::string>& facts) {
+// count the brokers that replicate each topic. For a rack, the brokers are not counted, because moving replicas
+// out of a rack is a fix.
+void add_assignment_facts(const Scenario& scenario, const Result& result, std::size_t index,
+                          const HostAssignments& assignments, std::set<std::string>& facts) {
   if (index >= result.timeline.size() || scenario.timeline[index].targets.empty()) return;
   const bool names_brokers = scenario.timeline[index].targets.front().kind == TargetKind::broker;
   for (const std::string& host : result.timeline[index].hosts) {
-    if (!roles.contains(host)) continue;
-    for (const std::string& role : roles.at(host)) {
-      const std::string fact = std::to_string(index) + " " + role;
-      if (names_brokers && role.starts_with("replicates"))
+    if (!assignments.contains(host)) continue;
+    for (const std::string& assignment : assignments.at(host)) {
+      const std::string fact = std::to_string(index) + " " + assignment;
+      if (names_brokers && assignment.starts_with("replicates"))
         add_counted_fact(fact, facts);
       else
         facts.insert(fact);
@@ -74,19 +75,20 @@ void add_role_facts(const Scenario& scenario, const Result& result, std::size_t 
 
 }  // namespace
 
-HostRoles host_roles(const View& view) {
-  HostRoles roles;
-  for (const TopicId topic : view.topics_of_interest()) add_broker_roles(view, topic, roles);
-  add_consumer_roles(view, roles);
-  return roles;
+HostAssignments host_assignments(const View& view) {
+  HostAssignments assignments;
+  for (const TopicId topic : view.topics_of_interest()) add_broker_assignments(view, topic, assignments);
+  add_consumer_assignments(view, assignments);
+  return assignments;
 }
 
 std::set<std::string> fault_targets(const Scenario& scenario, const Result& result, const Symptom& symptom,
-                                    const HostRoles& roles) {
+                                    const HostAssignments& assignments) {
   std::set<std::string> facts;
   add_host_count_facts(scenario, result, facts);
   if (!symptom.finding) return facts;
-  for (const std::size_t index : symptom.finding->entries) add_role_facts(scenario, result, index, roles, facts);
+  for (const std::size_t index : symptom.finding->entries)
+    add_assignment_facts(scenario, result, index, assignments, facts);
   return facts;
 }
 

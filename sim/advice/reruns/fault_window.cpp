@@ -14,10 +14,10 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr Duration kSearchRange = 20s;  // the search moves the fault by at most this much
-constexpr int kBisections = 6;
+constexpr int kBisections = 6;          // they narrow an edge to 1/64 of the range, which is about 0.3 s
 
-// The last fault with a fixed time that the symptom needs and that precedes the symptom. Earlier faults only set up the
-// conditions.
+// The last fault with a fixed time that the symptom needs and that precedes the symptom. Earlier faults only prepare
+// the state in which that fault causes the symptom.
 std::optional<std::size_t> last_fault(const Scenario& scenario, const std::vector<std::string>& needed,
                                       Instant symptom_time) {
   constexpr Duration kLateFaultMargin = 1s;  // a fault still counts if it follows `symptom_time` by at most this much
@@ -66,7 +66,8 @@ class EdgeSearch {
   bool causes_symptom(Duration at) {
     const WhatIfRun run = prefix_.with_entry_at(fault_, kStart + at, symptom_);
     if (run.unfinished) has_unfinished_run_ = true;
-    if (symptom_.expectation) return !is_prevented(symptom_, /*amount_before=*/0, run);
+    // An expectation has its own limit, so it needs no amount to compare with.
+    if (symptom_.expectation) return !meets_symptom_limit(symptom_, /*amount_before=*/0, run);
     return !is_reduced_enough(symptom_, symptom_.baseline, run.remaining);
   }
 
@@ -101,6 +102,7 @@ std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Resul
 
   const auto& [early, late] = edges;
   if (early.is_inconclusive || late.is_inconclusive) return std::nullopt;
+  // The early edge is at its limit and equals the late edge only if the window is the single instant 0 s.
   const bool is_only_start_of_run = early.is_at_limit && early.time == late.time;
   if (is_only_start_of_run) return std::nullopt;
   return FaultWindow{.fault = entry_text(*scenario, entry),

@@ -1,6 +1,6 @@
 // A rerun that has finished is judged in three steps:
 // 1. A gain does not count if the faults no longer hit their targets.
-// 2. The outcome follows from whether the symptom is gone, and from what else the change does to the run.
+// 2. The outcome follows from whether the symptom is prevented, and from what else the change does to the run.
 // 3. A gain is refuted if the consumers still wait as long for their records, or longer.
 #include "sim/advice/reruns/first_verdict.hpp"
 
@@ -13,9 +13,9 @@
 namespace kafkasim::sim {
 namespace {
 
-// Whether the change leaves more records without a result at the end of the run. A run that is cut off has no settle
-// phase, and always ends with some records in flight. There, the added records count only if they replace more than
-// half of the failed records.
+// Whether the change leaves more records pending, which means without a result at the end of the run. A run that is cut
+// off has no settle phase, and always ends with some records in flight. In such a run, the added pending records count
+// only if the symptom is failed records, and they replace more than half of those.
 bool leaves_pending(const Symptom& symptom, const Result& before, const Result& after) {
   const std::int64_t added = pending_records(after) - pending_records(before);
   if (!after.cut_off) return added > 0;
@@ -108,17 +108,17 @@ void refute(Remedy& remedy, RemedyOutcome outcome, SymptomTrend trend) {
 }
 
 // If the change makes a failed expectation pass, the longer wait counts as another symptom.
-RemedyOutcome outcome_with_longer_wait(const Symptom& symptom, const GroupWait& wait, bool is_symptom_gone) {
-  if (is_symptom_gone && symptom.expectation)
+RemedyOutcome outcome_with_longer_wait(const Symptom& symptom, const GroupWait& wait, bool is_symptom_prevented) {
+  if (is_symptom_prevented && symptom.expectation)
     return outcomes::CausesOtherSymptom{.kind = SymptomKind::outage, .amount = wait.after.count(), .longer_wait = wait};
   return outcomes::LengthensWait{wait};
 }
 
 // A wait is judged by when the consumers have processed their records, whichever metric the reruns compare.
 void judge_by_consumers(Remedy& remedy, const Symptom& symptom, const Result& before, const Result& after,
-                        bool is_symptom_gone) {
+                        bool is_symptom_prevented) {
   if (const std::optional<GroupWait> wait = lengthened_wait(symptom, before, after)) {
-    refute(remedy, outcome_with_longer_wait(symptom, *wait, is_symptom_gone), SymptomTrend::worse);
+    refute(remedy, outcome_with_longer_wait(symptom, *wait, is_symptom_prevented), SymptomTrend::worse);
     return;
   }
   std::optional<GroupWait>& remaining = remedy.effect.remaining_wait;
@@ -126,7 +126,7 @@ void judge_by_consumers(Remedy& remedy, const Symptom& symptom, const Result& be
     remaining = remaining_wait(before, after, symptom.client, Duration{symptom.baseline});
   if (only_fetches(remedy, symptom, before, after)) refute(remedy, outcomes::OnlyFetches{}, SymptomTrend::small_gain);
   // After a partial gain, only a wait that persists is worth a remark.
-  if (!is_symptom_gone && remaining && !wait_persists(*remaining)) remaining.reset();
+  if (!is_symptom_prevented && remaining && !wait_persists(*remaining)) remaining.reset();
 }
 
 }  // namespace
@@ -140,18 +140,19 @@ Remedy first_verdict(const Proposal& proposal, const Symptom& symptom, const Res
   if (after->unfinished) return unmeasured(outcomes::Unfinished{});
 
   Remedy remedy{.proposal = proposal, .effect = effect_of(proposal, symptom, before, *after)};
+  // A change that leaves the run identical has prevented nothing.
   const bool has_changed_run = after->result.fingerprint != before.fingerprint;
-  const bool is_symptom_gone = has_changed_run && is_gone(symptom, symptom.baseline, *after);
-  const bool improves = is_symptom_gone || remedy.effect.trend == SymptomTrend::clear_gain;
+  const bool is_symptom_prevented = has_changed_run && is_prevented(symptom, symptom.baseline, *after);
+  const bool improves = is_symptom_prevented || remedy.effect.trend == SymptomTrend::clear_gain;
   const bool has_same_targets = std::ranges::includes(after->fault_targets, symptom.fault_targets);
   if ((improves || remedy.effect.other_gain) && !has_same_targets) {
     remedy.outcome = outcomes::AvoidsFault{};
     return remedy;
   }
-  remedy.outcome = is_symptom_gone ? outcome_without_symptom(symptom, before, after->result)
-                                   : outcome_with_symptom(symptom, remedy.effect, before, after->result);
+  remedy.outcome = is_symptom_prevented ? outcome_without_symptom(symptom, before, after->result)
+                                        : outcome_with_symptom(symptom, remedy.effect, before, after->result);
   const bool is_already_refuted = remedy.is<outcomes::ShrinksTheRun>() || remedy.is<outcomes::Postpones>();
-  if (improves && !is_already_refuted) judge_by_consumers(remedy, symptom, before, after->result, is_symptom_gone);
+  if (improves && !is_already_refuted) judge_by_consumers(remedy, symptom, before, after->result, is_symptom_prevented);
   return remedy;
 }
 

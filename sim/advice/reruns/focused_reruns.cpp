@@ -22,18 +22,18 @@ bool is_worth_focusing(const Reruns& whole) {
   return expectation == nullptr || is_judged_by_focus(*whole.scenario, expectation->text, expectation->holds);
 }
 
-// Whether the focused baseline shows at least a quarter of the symptom's amount in the original run.
+// Whether the reference run shows at least a quarter of the symptom's amount in the original run.
 bool focus_keeps_enough_of_symptom(const Symptom& focused, std::int64_t original_amount) {
   return focused.metric && 4 * focused.baseline >= original_amount;
 }
 
-// Whether the focused baseline has paused the load, and has taken at most half of the original events.
-bool focus_saves_enough_events(const WhatIfRun& baseline, const Result& original) {
-  return !baseline.unfinished && !baseline.pauses.empty() && 2 * baseline.result.events <= original.events;
+// Whether the reference run has paused the load, and has taken at most half of the original events.
+bool focus_saves_enough_events(const WhatIfRun& reference, const Result& original) {
+  return !reference.unfinished && !reference.pauses.empty() && 2 * reference.result.events <= original.events;
 }
 
-bool expectation_fails_in_baseline(const WhatIfRun& baseline, const Symptom& symptom) {
-  const ExpectationResult* const expectation = expectation_of(baseline.result, symptom);
+bool expectation_fails_in_reference(const WhatIfRun& reference, const Symptom& symptom) {
+  const ExpectationResult* const expectation = expectation_of(reference.result, symptom);
   return expectation != nullptr && !expectation->holds;
 }
 
@@ -89,27 +89,27 @@ std::unique_ptr<Reruns> focused_reruns(Reruns& whole) {
   // A whole run takes longer than several focused ones, so the first confirmation starts now.
   if (!whole.plan.focus) prefetch_first_change(whole);
 
-  // Run the baseline. An empty list of pauses lets the run choose its pauses.
+  // Make the reference run. An empty list of pauses lets the run choose its pauses.
   const Result& original = *whole.before;
   Scenario scenario = *whole.scenario;
   if (!scenario.focus) scenario.focus.emplace();
   auto focused =
       std::make_unique<Reruns>(whole.plan, std::make_shared<const Scenario>(scenario), original, whole.symptom);
-  focused->choose_metric();
+  focused->choose_metric();  // executes the rerun without a change
 
-  // Check that the baseline can replace the original run.
+  // Check that the reference run can replace the original run.
   const bool is_about_expectation = expectation_of(original, whole.symptom) != nullptr;
   if (!is_about_expectation && !focus_keeps_enough_of_symptom(focused->symptom, amount(original, whole.symptom)))
     return nullptr;
-  const WhatIfRun& baseline = *focused->get(focused->without_change());
-  if (!focus_saves_enough_events(baseline, original)) return nullptr;
-  if (is_about_expectation && !expectation_fails_in_baseline(baseline, whole.symptom)) return nullptr;
+  const WhatIfRun& reference = *focused->get(focused->without_change());
+  if (!focus_saves_enough_events(reference, original)) return nullptr;
+  if (is_about_expectation && !expectation_fails_in_reference(reference, whole.symptom)) return nullptr;
 
-  // All later focused reruns use the pauses of the baseline, and are compared with the baseline.
-  scenario.focus = baseline.pauses;
-  focused->plan.focus = baseline.pauses;
+  // All later focused reruns use the pauses of the reference run, and are compared with that run.
+  scenario.focus = reference.pauses;
+  focused->plan.focus = reference.pauses;
   focused->scenario = std::make_shared<const Scenario>(std::move(scenario));
-  focused->before = &baseline.result;
+  focused->before = &reference.result;
   whole.symptom = focused->symptom;  // the whole runs use the same metric
   return focused;
 }

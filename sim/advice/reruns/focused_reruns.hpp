@@ -23,12 +23,12 @@ inline constexpr Duration kLongRunTime = std::chrono::minutes{3};
 /// set and that weakens no guarantee.
 void prefetch_first_change(Reruns& whole);
 
-/// Step 1. Makes a focused run without a change, called the baseline, and returns a Reruns object that compares its
-/// reruns with this baseline. These reruns pause the load only where the baseline did. The function also chooses the
-/// symptom's metric, for the returned object and for `whole`.
+/// Step 1. Makes a focused run without a change, called the reference run, and returns a Reruns object that compares
+/// its reruns with that run. These reruns pause the load only where the reference run did. The function also chooses
+/// the symptom's metric, for the returned object and for `whole`.
 ///
-/// Returns null if the search must use whole runs: the original run is short, the scenario cannot be focused, the
-/// baseline saves too few events, or the baseline does not show the symptom.
+/// Returns null if the search must use whole runs: the original run is short, the scenario cannot be focused, or the
+/// reference run saves too few events or does not show the symptom.
 std::unique_ptr<Reruns> focused_reruns(Reruns& whole);
 
 /// Step 2. Repeats the remedies that have removed the symptom with the full load, and corrects their outcomes. The

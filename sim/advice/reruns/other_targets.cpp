@@ -70,7 +70,7 @@ enum class HelpAtTarget : std::uint8_t { as_before, in_part, none };
 HelpAtTarget help_at_target(Reruns& reruns, const Remedy& remedy, const Rerun& rerun, const WhatIfRun& shifted) {
   const Symptom& symptom = reruns.symptom;
   const auto helps_compared_with = [&](std::int64_t amount_before) {
-    if (remedy.is<outcomes::Prevents>()) return is_gone(symptom, amount_before, shifted);
+    if (remedy.is<outcomes::Prevents>()) return is_prevented(symptom, amount_before, shifted);
     return is_a_gain(amount_before, shifted.remaining);
   };
   if (helps_compared_with(symptom.baseline)) return HelpAtTarget::as_before;

@@ -77,7 +77,7 @@ bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::
   return false;
 }
 
-bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after) {
+bool meets_symptom_limit(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after) {
   if (after.unfinished) return false;
   if (symptom.expectation) return failed_expectation_now_passes(symptom, after.result);
   if (leaves_reordering_in_log(symptom, after.result)) return false;
@@ -90,8 +90,8 @@ bool reads_nothing(const Symptom& symptom, const Result& after) {
   return severity_of(symptom.kind) == SymptomSeverity::delay && delivery != nullptr && (*delivery)["delivered"] == 0;
 }
 
-bool is_gone(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after) {
-  return is_prevented(symptom, amount_before, after) && !reads_nothing(symptom, after.result);
+bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after) {
+  return meets_symptom_limit(symptom, amount_before, after) && !reads_nothing(symptom, after.result);
 }
 
 bool is_longest_wait(const Symptom& symptom, const Result& before) {

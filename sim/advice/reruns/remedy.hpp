@@ -115,15 +115,15 @@ struct SeedCounts {
   std::size_t wanted = 0;      // the number of seeds that were searched for
   std::size_t tested = 0;      // the seeds that were run with the change
   std::size_t prevented = 0;   // the symptom is gone, and no other problem replaces it
-  std::size_t lower = 0;       // the metric is lower
-  std::size_t reduced = 0;     // the metric is clearly lower; these seeds also count as `lower`
+  std::size_t lower = 0;       // the metric is lower, by is_a_gain()
+  std::size_t reduced = 0;     // the metric is lower by is_clearly_less(); these seeds also count as `lower`
   std::int64_t most_left = 0;  // the highest metric among the seeds that count as `lower`
 };
 
 /// The further reruns of a change that has helped.
 struct RemedyConfirmation {
   Duration longer_run{};    // the duration of the longer run, if one was needed
-  Duration needed_run{};    // the duration that this run needed, if it was shorter or failed; otherwise 0
+  Duration needed_run{};    // if the longer run was too short or did not finish, the duration it needs; else 0
   std::size_t targets = 0;  // the number of other fault targets with which the change helps
   SeedCounts seeds{};       // set only if the change prevents the symptom with the original seed
   /// The change was tested only in focused runs, which leave out the load while the cluster is healthy.
@@ -142,7 +142,7 @@ struct Remedy {
   }
   OutcomeGroup group() const;
   /// The symptom is gone with the original seed, and no further rerun has refuted that.
-  bool removes_symptom() const { return group() <= OutcomeGroup::sometimes; }
+  bool removes_symptom() const { return is<outcomes::Prevents>() || is<outcomes::PreventsSometimes>(); }
   bool is_worse() const { return effect.trend == SymptomTrend::worse; }
   /// Most extra seeds keep the symptom, and some do not even reduce it.
   bool helps_by_chance() const;

@@ -41,7 +41,8 @@ SymptomTrend trend_of_expectation(const Symptom& symptom, const Result& before, 
 }
 
 // Says that most records are processed earlier, by the p99 of the time until processing ends. The message is empty
-// unless that p99 was at least half of the longest wait, and the change halves it with 99 % of the records or more.
+// unless that p99 was at least half of the longest wait, and the change halves it. The group must also still process
+// at least 99 % of the records.
 Message earlier_processing(const Symptom& symptom, const Result& before, const Result& after) {
   const StartUpFigures* original = find_figures(before.start_ups, symptom.client);
   const StartUpFigures* changed = find_figures(after.start_ups, symptom.client);
@@ -77,7 +78,8 @@ Message other_gain(const Symptom& symptom, const Result& before, const Result& a
   const Duration pause_after = total_pause(after, symptom.client);
   const bool pauses_explain_wait = pause_before.count() >= symptom.baseline;
   if (!pauses_explain_wait) return earlier_processing(symptom, before, after);
-  if (2 * pause_after < pause_before) return {"fix.total-pause", {{"before", pause_before}, {"after", pause_after}}};
+  const bool halves_total_pause = 2 * pause_after < pause_before;
+  if (halves_total_pause) return {"fix.total-pause", {{"before", pause_before}, {"after", pause_after}}};
   return fewer_rebalances_gain(symptom, before, after);
 }
 

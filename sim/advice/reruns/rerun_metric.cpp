@@ -213,18 +213,6 @@ std::vector<RerunMetric> possible_metrics(const Scenario& scenario, const Result
   return metrics;
 }
 
-Instant first_fixed_fault(const Scenario& scenario, const Result& result, const Symptom& symptom) {
-  if (!symptom.finding) return kNever;
-  Instant first = kNever;
-  bool has_fixed_time = false;
-  for (const std::size_t entry : symptom.finding->entries)
-    if (const Instant at = result.timeline.at(entry).at.value_or(kNever); at < first) {
-      first = at;
-      has_fixed_time = scenario.timeline[entry].when.kind == When::Kind::at;
-    }
-  return has_fixed_time ? first : kNever;
-}
-
 void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun& unchanged, const Result& original,
                         Symptom& symptom) {
   symptom.fault_targets = unchanged.fault_targets;

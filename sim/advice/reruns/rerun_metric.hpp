@@ -23,10 +23,6 @@ std::vector<RerunMetric> possible_metrics(const Scenario& scenario, const Result
 void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun& unchanged, const Result& original,
                         Symptom& symptom);
 
-/// The time of the first fault that the finding blames. It is kNever if a condition or another entry decides that time,
-/// because the fault then comes at another time in each rerun.
-Instant first_fixed_fault(const Scenario& scenario, const Result& result, const Symptom& symptom);
-
 /// The `show` line that makes a run measure the metric.
 ShowLine show_line_of(const RerunMetric& metric);
 

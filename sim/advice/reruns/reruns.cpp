@@ -27,6 +27,20 @@ std::set<std::size_t> blamed_entries(const Symptom& symptom) {
   return symptom.finding ? symptom.finding->entries : std::set<std::size_t>{};
 }
 
+// The time of the first fault that the finding blames. It is kNever if that fault waits for a state of the cluster or
+// for another entry, because the fault then comes at another time in each rerun.
+Instant first_fixed_fault(const Scenario& scenario, const Result& result, const Symptom& symptom) {
+  if (!symptom.finding) return kNever;
+  Instant first = kNever;
+  bool has_fixed_time = false;
+  for (const std::size_t entry : symptom.finding->entries)
+    if (const Instant at = result.timeline.at(entry).at.value_or(kNever); at < first) {
+      first = at;
+      has_fixed_time = scenario.timeline[entry].when.kind == When::Kind::at;
+    }
+  return has_fixed_time ? first : kNever;
+}
+
 }  // namespace
 
 Reruns::Reruns(WhatIfPlan initial_plan, std::shared_ptr<const Scenario> unchanged, const Result& original,

@@ -60,11 +60,11 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   observers.add(lag);
   simulation.observe(&observers);
   simulation.end_timeline_by(budget.timeline_ends_by);
-  HostRoles roles_before_fault;
+  HostAssignments assignments_before_fault;
   try {
     if (symptom.first_fault != kNever) {
       simulate_within_budget(simulation, symptom.first_fault, budget);
-      roles_before_fault = host_roles(simulation.view());
+      assignments_before_fault = host_assignments(simulation.view());
     }
     simulate_within_budget(simulation, kNever, budget);
   } catch (const RunStopped& stopped) {
@@ -77,7 +77,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   Verdict verdict = judge(view);
   WhatIfRun run{.result = make_result(simulation, verdict, lag)};
   run.pauses = simulation.focus().pauses();
-  run.fault_targets = fault_targets(view.scenario(), run.result, symptom, roles_before_fault);
+  run.fault_targets = fault_targets(view.scenario(), run.result, symptom, assignments_before_fault);
   read_metric(run, symptom);
   return run;
 }
