@@ -1,8 +1,14 @@
 // The answer of `kafkasim why` as data.
 //
-// A symptom is the problem that the answer explains, such as the lost records of one producer. A finding is one
-// occurrence of a symptom, with the cause that the analysis of the run has found. A rerun repeats the run with one
-// change, or without a fault. A focused run leaves out the load of the times in which the cluster is healthy.
+// The terms:
+// - A symptom is the problem that the answer explains, such as the lost records of one producer.
+// - The harm is what has happened to the client, such as the loss of 12 records.
+// - A finding is one occurrence of a symptom, with the cause that the analysis of the run has found.
+// - A wait is a symptom such as an outage, a pause or a lag. An episode is one period of that wait.
+// - A figure is one measured value in the summary of a run, such as `max_latency`.
+// - A rerun repeats the run with one change, or without a fault. A budget can limit the work of all reruns.
+// - A focused run leaves out the load of the times in which the cluster is healthy.
+// - A journal is the recording of a run with real applications.
 #pragma once
 
 #include <optional>
@@ -49,7 +55,7 @@ struct Answer {
   std::int64_t share = 0;          // the number of affected records that have the cause of `finding`
   std::vector<StoryLine> story;    // the events that led to the symptom, or the main events if the cause is unknown
 
-  // The trace of one record.
+  // The history of one record.
   std::string record;  // such as "checkout#4711"
   std::string place;   // the record's partition and offset, such as "orders-0@42"
   std::vector<RecordEvent> record_events;
@@ -75,8 +81,8 @@ struct Answer {
   std::vector<OtherProblem> other_problems;      // set only if the user named no subject
   std::vector<std::string> unaffected_variants;  // the variants that do not have the symptom
 
-  /// The lines that explain `problem` and `reasons`, worded as in the summary of a run. Without `has_all_parts`, the
-  /// smaller parts of the problem are only counted.
+  /// The lines that explain `problem` and `reasons`, worded as in the summary of a run. If `has_all_parts` is false,
+  /// the lines give only the number of the problem's smaller parts, and not their causes.
   std::vector<std::string> causes(bool has_all_parts = false) const;
   /// Whether a line of causes() states a cause.
   bool has_cause() const;
@@ -87,7 +93,7 @@ struct Answer {
   void remove_refuted_second_cause(const Result& result);
 };
 
-/// The part of an answer that needs no further run.
+/// Returns the part of an answer that needs no further run: the headline, the causes, the story and some notes.
 Answer explain(const Result& result, Symptom symptom);
 
 }  // namespace kafkasim::sim

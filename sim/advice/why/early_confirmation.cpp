@@ -19,7 +19,8 @@ bool benefits_from_early_confirmation(const WhatIfPlan& plan, const Scenario& sc
   const bool is_already_focused = scenario.focus.has_value();
   const bool is_from_journal = scenario.outside != nullptr;
   if (!has_idle_thread || !is_long || is_already_focused || is_from_journal) return false;
-  return focus_obstacle(scenario).reason.empty();
+  const bool can_be_focused = focus_obstacle(scenario).reason.empty();
+  return can_be_focused;
 }
 
 }  // namespace
@@ -42,20 +43,27 @@ std::unique_ptr<Reruns> EarlyConfirmation::take() {
   return std::move(reruns_);
 }
 
+std::optional<Result> EarlyConfirmation::run_focused(const Scenario& scenario) const {
+  auto focused = std::make_shared<Scenario>(scenario);
+  focused->focus.emplace();
+  RunWatch watch;
+  watch.go_on = [this](std::uint64_t, Instant) { return !is_stopped_; };
+  return run_scenario(std::move(focused), watch);
+}
+
 void EarlyConfirmation::run_in_background(const WhatIfPlan& plan, const std::shared_ptr<const Scenario>& scenario,
                                           const SymptomChoice& choose) {
   try {
-    auto focused = std::make_shared<Scenario>(*scenario);
-    focused->focus.emplace();
-    RunWatch watch;
-    watch.go_on = [this](std::uint64_t, Instant) { return !is_stopped_; };
-    focused_result_ = run_scenario(std::move(focused), watch);
+    focused_result_ = run_focused(*scenario);
     if (!focused_result_) return;
     const std::optional<Symptom> symptom = choose(*focused_result_);
-    if (!symptom || symptom->expects_more) return;
-    reruns_ = std::make_unique<Reruns>(plan, scenario, *focused_result_, explain(*focused_result_, *symptom).symptom);
+    const bool has_symptom_to_prevent = symptom && !symptom->expects_more;
+    if (!has_symptom_to_prevent) return;
+    const Symptom symptom_with_finding = explain(*focused_result_, *symptom).symptom;
+    reruns_ = std::make_unique<Reruns>(plan, scenario, *focused_result_, symptom_with_finding);
     prefetch_first_change(*reruns_);  // starts the rerun, and does not wait
-  } catch (const std::exception&) {   // only the runs that the answer needs may report an error
+  } catch (const std::exception&) {
+    // The answer does not depend on this thread, so an error here must not reach the user.
     reruns_.reset();
   }
 }

@@ -1,8 +1,9 @@
 // Uses an idle core during the first run of a long scenario, to shorten the wait for the answer.
 //
-// A fix of a long scenario needs a whole rerun as its confirmation, which takes as long as the first run. This class
-// starts a focused run, which leaves out the load of the healthy times. That run ends much earlier and usually has the
-// same symptom, so the whole rerun with the most promising change can begin before the first run has ended.
+// A fix of a long scenario is confirmed by a whole rerun, which has the full load and takes as long as the first run.
+// This class starts a focused run, which leaves out the load while the cluster is healthy. The focused run ends much
+// earlier and usually has the same symptom. The whole rerun with the most promising change can therefore begin before
+// the first run has ended.
 #pragma once
 
 #include <atomic>
@@ -31,6 +32,8 @@ class EarlyConfirmation {
   std::unique_ptr<Reruns> take();
 
  private:
+  /// Returns nothing if the run is stopped before its end.
+  std::optional<Result> run_focused(const Scenario& scenario) const;
   void run_in_background(const WhatIfPlan& plan, const std::shared_ptr<const Scenario>& scenario,
                          const SymptomChoice& choose);
 

@@ -5,13 +5,14 @@
 namespace kafkasim::sim {
 namespace {
 
-// A problem stands for its largest finding. A sum also stands for its other findings, unless the symptom is about only
-// one instance of the problem's client.
+// A problem always stands for its largest finding. A sum also stands for its smaller findings, but only if the symptom
+// is about the same client. A sum for "checkout" does not cover a question about only the instance "checkout/2".
 bool problem_stands_for(const Result& result, const Problem& problem, const Symptom& symptom, const Finding* finding) {
-  const bool stands_for_all = problem.is_sum && problem.client == symptom.client;
+  const bool covers_smaller_findings = problem.is_sum && problem.client == symptom.client;
   for (const std::size_t index : problem.findings) {
+    const bool is_wanted_finding = &findings_of(result, problem)[index] == finding;
     const bool is_largest = index == problem.findings.front();
-    if (&findings_of(result, problem)[index] == finding && (is_largest || stands_for_all)) return true;
+    if (is_wanted_finding && (is_largest || covers_smaller_findings)) return true;
   }
   return false;
 }
@@ -21,6 +22,18 @@ Problem with_only_episode(Problem problem, const ProblemPart& episode) {
   problem.total = episode.amount;
   problem.statement = episode.statement;  // names the time of the episode, because the reruns measure only that time
   return problem;
+}
+
+// The episode of a wait whose largest finding is `finding`, as a problem with only that episode.
+std::optional<Problem> episode_of_finding(const Result& result, const Finding& finding) {
+  for (const Problem& problem : result.problems) {
+    if (problem.is_sum) continue;
+    for (const ProblemPart& episode : problem.parts) {
+      const Finding& largest = findings_of(result, problem)[episode.findings.front()];
+      if (&largest == &finding) return with_only_episode(problem, episode);
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -39,13 +52,7 @@ std::optional<Problem> explained_problem(const Result& result, const Problem* li
     return with_only_episode(*listed, listed->parts.front());
   }
   if (finding == nullptr) return std::nullopt;
-  for (const Problem& problem : result.problems) {
-    if (problem.is_sum) continue;
-    for (const ProblemPart& episode : problem.parts) {
-      const Finding& largest = findings_of(result, problem)[episode.findings.front()];
-      if (&largest == finding) return with_only_episode(problem, episode);
-    }
-  }
+  if (std::optional<Problem> episode = episode_of_finding(result, *finding)) return episode;
   return single_problem(result, *finding);
 }
 

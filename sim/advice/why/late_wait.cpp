@@ -17,9 +17,15 @@ const ClientRecovery* recovery_of(const Result& result, const std::string& clien
   return longest;
 }
 
-// `caught_up` is the end of the previous wait.
+// LongWait::caught_up is the end of the previous wait, or kNever if there is no previous wait.
 bool follows_earlier_wait(const LongWait& wait) { return wait.caught_up != kNever; }
 
+bool is_late_wait(const LongWait& wait, Duration recovery_time) {
+  const bool covers_half_of_recovery = 2 * (wait.to - wait.from) >= recovery_time;
+  return follows_earlier_wait(wait) || !covers_half_of_recovery;
+}
+
+// The client's name with its role, such as "producer checkout".
 Message client_message(const ClientRecovery& figures) {
   const MessageArgument name{"name", figures.client};
   if (figures.role == ClientRole::share_group) return {"name.group", {{"kind", "share"}, name}};
@@ -28,8 +34,9 @@ Message client_message(const ClientRecovery& figures) {
 }
 
 // The latest fault or leader election between the client's previous wait and the time at which `wait` exceeded the
-// limit. Null if there is none.
+// age limit. Null if there is none.
 const StoryLine* preceding_event(const Result& result, const LongWait& wait, Duration limit) {
+  // The wait begins when its first record is due, and that record exceeds the age limit `limit` later.
   const Instant limit_exceeded_at = wait.from + limit;
   const StoryLine* latest = nullptr;
   for (const StoryLine& line : result.story) {
@@ -47,8 +54,7 @@ std::vector<Message> late_wait(const Result& result, const Symptom& symptom) {
   const ClientRecovery* figures = recovery_of(result, symptom.client);
   if (figures == nullptr || !figures->recovery || !figures->last_wait) return {};
   const LongWait& wait = *figures->last_wait;
-  const bool covers_half_of_recovery = 2 * (wait.to - wait.from) >= *figures->recovery;
-  if (!follows_earlier_wait(wait) && covers_half_of_recovery) return {};
+  if (!is_late_wait(wait, *figures->recovery)) return {};
   std::vector<Message> lines{{"why.late-wait",
                               {{"client", client_message(*figures)},
                                {"age", wait.peak_age},

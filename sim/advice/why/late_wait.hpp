@@ -1,8 +1,9 @@
 // Names the wait that sets a recovery time, if it is not the client's first wait after the fault.
 //
-// A wait is a period in which the records of a client are older than its limit. The recovery time lasts from the first
-// fault to the end of the last wait. With a crash at 10 s and waits from 10 s to 12 s and from 50 s to 51 s, the
-// recovery time is 41 s. The second wait is then a late wait, which the crash alone may not explain.
+// A wait is a period in which the records of a client are older than the age limit that counts as recovered. The
+// recovery time lasts from the first fault to the end of the last wait. With a crash at 10 s and waits from 10 s to
+// 12 s and from 50 s to 51 s, the recovery time is 41 s. The second wait is then a late wait, which the crash alone may
+// not explain.
 #pragma once
 
 #include <vector>

@@ -1,6 +1,6 @@
 #include "sim/advice/why/record_events.hpp"
 
-#include <charconv>
+#include <utility>
 
 #include "core/base/error_code.hpp"
 #include "sim/run/world/host.hpp"
@@ -15,31 +15,35 @@ std::string place_of_step(const View& view, const TrailStep& step) {
   return view.names().name(step.partition) + "@" + std::to_string(step.offset.value());
 }
 
-// The partition that the record had at this call of send(), or else the first one that it got later. The topic is
-// unknown if the record was rejected before it got a partition.
+// The last partition that the producer has chosen for the record up to this call of send(). If there is none, the
+// function returns the first later choice. The topic is unknown if the record was rejected before any choice.
 TopicPartition partition_at_send_call(const Trail& trail, const TrailStep& call) {
   TopicPartition chosen;
   for (const TrailStep& step : trail.steps) {
     if (step.kind != TrailStep::Kind::partition) continue;
-    if (!chosen.topic.known() || step.at <= call.at) chosen = step.partition;
+    const bool is_first_choice = !chosen.topic.known();
+    if (is_first_choice || step.at <= call.at) chosen = step.partition;
   }
   return chosen;
 }
 
-// `driver` runs a simulated producer. In this file, it is null if the producer is a real application.
+// A driver runs a simulated producer. A run that comes from the journal of a real application has no driver.
+bool is_real_producer(const ProducerDriver* driver) { return driver == nullptr; }
+
+// The Java client calls the method send(), and the other clients call it produce().
 const char* send_call_message_id(const View& view, const ProducerDriver* driver) {
-  if (driver == nullptr) return "journey.real.first-seen";
+  if (is_real_producer(driver)) return "journey.real.first-seen";
   const bool is_java = view.scenario().producers[driver->spec].config.client.kind == ClientKind::java;
   return is_java ? "journey.send" : "journey.produce";
 }
 
-Message call_message(const View& view, const Trail& trail, const TrailStep& call, const ProducerDriver* driver) {
+Message send_call_message(const View& view, const Trail& trail, const TrailStep& call, const ProducerDriver* driver) {
   const TopicPartition partition = partition_at_send_call(trail, call);
   if (!partition.topic.known()) return {};
   return {send_call_message_id(view, driver), {{"producer", call.who}, {"partition", view.names().name(partition)}}};
 }
 
-// A producer splits a batch that is too large, and sends the parts again.
+// A retry after MESSAGE_TOO_LARGE has its own message, because the producer splits the batch before that retry.
 const char* produce_error_message_id(const TrailStep& step) {
   if (!step.is_retried) return "journey.error";
   return step.detail == name(ErrorCode::MESSAGE_TOO_LARGE) ? "journey.split" : "journey.retriable-error";
@@ -57,7 +61,7 @@ Message step_message(const View& view, const Trail& trail, const TrailStep& step
   switch (step.kind) {
     case send:
     case resend:
-      return call_message(view, trail, step, driver);
+      return send_call_message(view, trail, step, driver);
     case second_cluster:
       return {"journey.second-cluster"};
     case request:
@@ -67,13 +71,13 @@ Message step_message(const View& view, const Trail& trail, const TrailStep& step
     case error:
       return {produce_error_message_id(step), {{"error", step.detail}}};
     case acknowledged:
-      return {driver == nullptr ? "journey.real.acked" : "journey.acked", {producer}};
+      return {is_real_producer(driver) ? "journey.real.acked" : "journey.acked", {producer}};
     case failed:
       return {"journey.failed", {{"exception", step.detail}}};
     case rejected:
       return {"journey.threw", {{"exception", step.detail}}};
     case producer_ended:
-      return driver == nullptr ? Message{} : Message{"journey.producer-ended", {producer}};
+      return is_real_producer(driver) ? Message{} : Message{"journey.producer-ended", {producer}};
     case appended:
       return {"journey.appended", {acting_broker, {"place", place_of_step(view, step)}}};
     case duplicated:
@@ -125,16 +129,6 @@ bool is_minor_step(TrailStep::Kind kind) {
 
 }  // namespace
 
-std::optional<RecordName> parse_record_name(std::string_view text) {
-  const std::size_t hash = text.rfind('#');
-  if (hash == std::string_view::npos || hash == 0) return std::nullopt;
-  std::int64_t index = 0;
-  const std::string_view digits = text.substr(hash + 1);
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), index);
-  if (error != std::errc{} || end != digits.data() + digits.size() || index < 0) return std::nullopt;
-  return RecordName{.producer = std::string{text.substr(0, hash)}, .index = index};
-}
-
 std::vector<RecordEvent> record_events(const View& view, const Trail& trail) {
   using enum TrailStep::Kind;
   const ProducerDriver* driver = view.producer_driver(view.find(trail.record.producer)->index);
@@ -142,11 +136,12 @@ std::vector<RecordEvent> record_events(const View& view, const Trail& trail) {
   bool was_appended = false;
   for (const TrailStep& step : trail.steps) {
     was_appended = was_appended || step.kind == appended;
-    // Before the first append, no leader can have the record.
+    // Before the first append, no leader can have the record, so a leader without it is not worth a line.
     if (step.kind == leader_without_record && !was_appended) continue;
     if (Message message = step_message(view, trail, step, driver))
       events.push_back(
           {.at = step.at, .event = step.event, .message = std::move(message), .is_minor = is_minor_step(step.kind)});
+    // One error step also stands for the `number` later attempts that fail in the same way.
     const bool is_repeated_error = step.kind == error && step.number > 0;
     if (is_repeated_error)
       events.push_back({.at = step.at,

@@ -14,9 +14,6 @@ namespace kafkasim::sim {
 
 class View;
 
-/// Parses "checkout#4711". Returns nothing if the text has another form.
-std::optional<RecordName> parse_record_name(std::string_view text);
-
 /// One event in the history of a record.
 struct RecordEvent {
   Instant at{};
@@ -25,7 +22,8 @@ struct RecordEvent {
   bool is_minor = false;  // a detail such as a retry or a replication, which a short history leaves out
 };
 
-/// The steps up to the deliveries. The states at the end of the run are left out.
+/// The events from the call of send() to the deliveries. The trail also has the steps after a delivery and the state of
+/// the record at the end of the run, which the list leaves out.
 std::vector<RecordEvent> record_events(const View& view, const Trail& trail);
 /// The partition and the offset of the last append, such as "orders-0@42". It is empty without an append.
 std::string record_place(const View& view, const Trail& trail);

@@ -7,9 +7,8 @@
 
 namespace kafkasim::sim {
 
-RecordHistory::RecordHistory(const std::shared_ptr<const Scenario>& scenario, const RecordName& record,
-                             bool has_own_thread) {
-  if (!has_own_thread) {
+RecordHistory::RecordHistory(const std::shared_ptr<const Scenario>& scenario, const RecordName& record, RunOn run_on) {
+  if (run_on == RunOn::calling_thread) {
     follow(scenario, record);
     return;
   }

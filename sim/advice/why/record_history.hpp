@@ -1,6 +1,8 @@
-// Repeats a run to follow one record. That run can have its own thread, so that the reruns need not wait for it.
+// Repeats a run to collect the history of one record: its events from send() to its deliveries. That run can have its
+// own thread, so that the search for fixes need not wait for it.
 #pragma once
 
+#include <cstdint>
 #include <exception>
 #include <memory>
 #include <optional>
@@ -15,8 +17,10 @@ namespace kafkasim::sim {
 
 class RecordHistory {
  public:
-  /// Without a thread of its own, the constructor waits for the run.
-  RecordHistory(const std::shared_ptr<const Scenario>& scenario, const RecordName& record, bool has_own_thread);
+  enum class RunOn : std::uint8_t { calling_thread, own_thread };
+
+  /// Starts the run. With RunOn::calling_thread, the constructor returns only after the run.
+  RecordHistory(const std::shared_ptr<const Scenario>& scenario, const RecordName& record, RunOn run_on);
 
   /// Waits for the run, and sets the answer's `place` and `record_events`. Throws what the run has thrown.
   void add_to(Answer& answer);

@@ -1,21 +1,26 @@
-// The search has these phases. Each phase is skipped if the earlier ones have found the fix in its last column.
+// begin_reruns() starts the first reruns early, and find_remedies() then runs the search.
+//
+// A fix is a change that removes the symptom without weakening a guarantee. The search asks for three grades of fix:
+// - A design fix corrects the design (ChangePriority::first).
+// - A direct fix is a design fix or an ordinary change (ChangePriority::usual).
+// - "Any fix" also includes a workaround (ChangePriority::last).
+// Once the budget has left a rerun out ("has cut the search"), any fix counts as a design fix and as a direct fix.
+//
+// A phase is skipped if the earlier phases have found the fix in its last column.
 //
 //   phase  tests                                          is skipped after
 //   1      the changes for the finding's cause            (never)
 //   2      the changes for the client's other waits       a design fix
-//   3      the changes for the finding's lesser causes    a sufficient fix
-//   4      the usual fixes for this kind of symptom       a sufficient fix
+//   3      the changes for the finding's lesser causes    a direct fix; for failed sends, only a design fix
+//   4      the usual fixes for this kind of symptom       a direct fix; for failed sends, only a design fix
 //   5      Kafka's default for each changed setting       a direct fix
 //   6      the defaults of client limits and timeouts     a design fix
 //   7      pairs of changes that did not help alone       any fix
 //   8      the changes that weaken a guarantee            any fix, but only if the budget has cut the search
-//
-// A design fix corrects the design (ChangePriority::first). A direct fix is any fix but a workaround
-// (ChangePriority::last). A sufficient fix is a design fix for failed sends, and a direct fix for other symptoms. Once
-// the budget has cut the search, any fix counts as all three.
 #include "sim/advice/why/remedy_search.hpp"
 
 #include <algorithm>
+#include <initializer_list>
 #include <utility>
 
 #include "core/base/stable_order.hpp"
@@ -28,11 +33,13 @@
 namespace kafkasim::sim {
 namespace {
 
-// Whether the reset concerns a number of a client, such as a limit or a timeout, that none of the known fixes changes.
-bool is_other_client_limit(const Proposal& reset, const std::vector<Remedy>& remedies) {
+// A reset is a proposal that restores Kafka's default. The function returns whether `reset` concerns a numeric setting
+// of a client, such as a limit or a timeout, that no fix among `remedies` changes.
+bool is_client_limit_without_fix(const Proposal& reset, const std::vector<Remedy>& remedies) {
   const KeyPath& path = reset.change.path();
   const bool is_of_client = path.owner().kind == KeyOwner::Kind::producer || path.owner().kind == KeyOwner::Kind::group;
-  if (!is_of_client || !reset.change.count()) return false;
+  const bool is_whole_number = reset.change.count().has_value();
+  if (!is_of_client || !is_whole_number) return false;
   const auto is_fix_of_same_key = [&](const Remedy& remedy) {
     return is_fix(remedy) && remedy.proposal.change.path() == path;
   };
@@ -42,11 +49,12 @@ bool is_other_client_limit(const Proposal& reset, const std::vector<Remedy>& rem
 // A single change that neither helps enough nor does harm may still help together with another one.
 bool may_help_in_pair(const Remedy& remedy) {
   const bool is_single_change = !remedy.proposal.prerequisite;
-  return is_single_change && remedy.group() == OutcomeGroup::no_help && !remedy.is_worse() &&
-         !remedy.is<outcomes::OnlyFetches>();
+  const bool is_harmless_but_no_fix = remedy.group() == OutcomeGroup::no_help && !remedy.is_worse();
+  // With the outcome OnlyFetches, poll() returns the records earlier, but their processing ends just as late.
+  return is_single_change && is_harmless_but_no_fix && !remedy.is<outcomes::OnlyFetches>();
 }
 
-// A proposal holds its second change in `prerequisite`.
+// One proposal with both changes. A proposal holds its second change in `prerequisite`.
 Proposal combination_of(const Proposal& first, const Proposal& second) {
   Proposal pair{.change = first.change,
                 .prerequisite = second.change,
@@ -56,7 +64,8 @@ Proposal combination_of(const Proposal& first, const Proposal& second) {
   return pair;
 }
 
-// The pairs of the single changes that have left the least of the symptom. Two changes of one key are no pair.
+// The pairs of the single changes that have left the least of the symptom. If A is the best change and D the fourth
+// best, the order is AB, AC, BC, AD, BD, CD. Two changes of the same setting cannot form a pair.
 std::vector<Proposal> best_pairs(std::vector<Remedy> tried) {
   constexpr std::size_t kMostPairs = 6;
   std::erase_if(tried, [](const Remedy& remedy) { return !may_help_in_pair(remedy); });
@@ -69,9 +78,21 @@ std::vector<Proposal> best_pairs(std::vector<Remedy> tried) {
   return pairs;
 }
 
-// The number of reruns like the original run that the whole budget pays for. The plan must have a budget.
-std::size_t reruns_in_total_budget(const Reruns& reruns) {
-  return static_cast<std::size_t>(reruns.plan.budget->total / work_of(*reruns.before));
+// The reruns that the answer will probably need, in the order in which it needs them, and at most as many as the budget
+// pays for.
+std::vector<Rerun> likely_first_reruns(const Reruns& reruns, const Finding& finding) {
+  const WhatIfPlan& plan = reruns.plan;
+  std::vector<Rerun> likely{reruns.without_change()};
+  likely.append_range(first_blame_reruns(reruns, finding));
+  for (const Proposal& proposal : with_needed_removals(plan, proposals_for(*reruns.scenario, finding, reruns.symptom)))
+    if (!proposal.is_already_set && !proposal.weakens_guarantee()) likely.push_back(reruns.with(proposal));
+  if (plan.budget == nullptr) return likely;
+
+  constexpr std::size_t kRerunsWithoutChange = 1;  // this rerun gives the metric, so it always starts
+  const std::int64_t work_of_rerun = work_of(*reruns.before);
+  const auto reruns_in_budget = static_cast<std::size_t>(plan.budget->total / work_of_rerun);
+  likely.resize(std::min(likely.size(), kRerunsWithoutChange + reruns_in_budget));
+  return likely;
 }
 
 class RemedySearch {
@@ -88,11 +109,11 @@ class RemedySearch {
     tests_.test(for_cause, RemedyTestMode::report_all);
     try_overlapping_waits();
     try_lesser_causes();
-    const bool had_fix_for_a_cause = has_direct_fix();
+    const bool had_direct_fix_before_usual_fixes = has_direct_fix();
     try_usual_fixes();
-    // A usual fix does not explain a finding without a cause, but a default may. For such a finding, only a fix from
-    // phases 1 to 3 makes the defaults needless.
-    const bool skips_defaults = lacks_cause() ? had_fix_for_a_cause : has_direct_fix();
+    // If the finding has no cause, a default that helps can reveal one, which a usual fix cannot. A usual fix is
+    // therefore no reason to skip the defaults for such a finding.
+    const bool skips_defaults = lacks_cause() ? had_direct_fix_before_usual_fixes : has_direct_fix();
     if (!skips_defaults) try_defaults();
     try_defaults_of_client_limits();
     try_pairs();
@@ -110,7 +131,7 @@ class RemedySearch {
 
   void try_lesser_causes() {
     for (const Cause cause : finding_.explanation.lesser_causes) {
-      if (has_sufficient_fix()) return;
+      if (has_fix_for_kind_of_symptom()) return;
       Finding with_lesser_cause = finding_;
       with_lesser_cause.explanation.cause = cause;
       tests_.test(proposals_for_finding(with_lesser_cause), RemedyTestMode::report_fixes);
@@ -118,7 +139,7 @@ class RemedySearch {
   }
 
   void try_usual_fixes() {
-    if (has_sufficient_fix()) return;
+    if (has_fix_for_kind_of_symptom()) return;
     const FixSubject subject = fix_subject(scenario_, finding_, symptom_);
     const std::vector<Proposal> proposals = propose_all(usual_fixes(symptom_.kind), subject);
     tests_.test(with_needed_removals(plan_, proposals), RemedyTestMode::report_harmless);
@@ -136,7 +157,8 @@ class RemedySearch {
   void try_defaults_of_client_limits() {
     if (has_design_fix()) return;
     std::vector<Proposal> resets = resets_to_defaults(symptom_, scenario_);
-    std::erase_if(resets, [&](const Proposal& reset) { return !is_other_client_limit(reset, tests_.reported()); });
+    std::erase_if(resets,
+                  [&](const Proposal& reset) { return !is_client_limit_without_fix(reset, tests_.reported()); });
     tests_.test(resets, RemedyTestMode::report_fixes);
   }
 
@@ -147,7 +169,7 @@ class RemedySearch {
 
   void try_weaker_guarantees(const std::vector<Proposal>& for_cause) {
     if (is_cut_by_budget() && has_any_fix()) return;
-    tests_.test(for_cause, RemedyTestMode::weaker_guarantees);
+    tests_.test(for_cause, RemedyTestMode::test_weaker_guarantees);
   }
 
   std::vector<Proposal> proposals_for_finding(const Finding& finding) const {
@@ -158,16 +180,18 @@ class RemedySearch {
   bool is_cut_by_budget() const { return plan_.budget != nullptr && plan_.budget->has_cut_search; }
 
   bool has_any_fix() const { return std::ranges::any_of(tests_.reported(), is_fix); }
-  bool has_design_fix() const { return has_fix_as_good_as(ChangePriority::first); }
-  bool has_direct_fix() const { return has_fix_as_good_as(ChangePriority::usual); }
+  bool has_design_fix() const { return has_fix_with_priority({ChangePriority::first}); }
+  bool has_direct_fix() const { return has_fix_with_priority({ChangePriority::first, ChangePriority::usual}); }
 
-  // A longer timeout lets failed sends succeed but leaves their wait, so only a design fix is sufficient for them.
-  bool has_sufficient_fix() const { return symptom_.kind == SymptomKind::failed ? has_design_fix() : has_direct_fix(); }
+  // A longer timeout lets failed sends succeed but leaves their wait, so failed sends need a design fix.
+  bool has_fix_for_kind_of_symptom() const {
+    return symptom_.kind == SymptomKind::failed ? has_design_fix() : has_direct_fix();
+  }
 
-  bool has_fix_as_good_as(ChangePriority priority) const {
+  bool has_fix_with_priority(std::initializer_list<ChangePriority> priorities) const {
     if (is_cut_by_budget()) return has_any_fix();
     return std::ranges::any_of(tests_.reported(), [&](const Remedy& remedy) {
-      return is_fix(remedy) && remedy.proposal.priority <= priority;
+      return is_fix(remedy) && std::ranges::contains(priorities, remedy.proposal.priority);
     });
   }
 
@@ -181,16 +205,7 @@ class RemedySearch {
 }  // namespace
 
 bool begin_reruns(Reruns& reruns, const Finding& finding) {
-  const WhatIfPlan& plan = reruns.plan;
-  std::vector<Rerun> likely{reruns.without_change()};
-  likely.append_range(first_blame_reruns(reruns, finding));
-  for (const Proposal& proposal : with_needed_removals(plan, proposals_for(*reruns.scenario, finding, reruns.symptom)))
-    if (!proposal.is_already_set && !proposal.weakens_guarantee()) likely.push_back(reruns.with(proposal));
-  if (plan.budget != nullptr) {
-    constexpr std::size_t kRerunsWithoutChange = 1;  // this rerun gives the metric, so it always starts
-    likely.resize(std::min(likely.size(), kRerunsWithoutChange + reruns_in_total_budget(reruns)));
-  }
-  reruns.prefetch(likely);  // starts the reruns on idle threads, and does not wait
+  reruns.prefetch(likely_first_reruns(reruns, finding));  // starts the reruns on idle threads, and does not wait
   if (!reruns.symptom.metric) reruns.choose_metric();
   return reruns.symptom.expectation || reruns.symptom.metric;
 }

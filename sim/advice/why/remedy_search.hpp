@@ -1,4 +1,5 @@
-// Searches for the changes that prevent a symptom. Each phase runs only if the earlier ones have left a need for it.
+// Searches for the changes that prevent a symptom. The search begins with the changes for the symptom's cause, and
+// tries more general changes only if it has no good fix yet.
 #pragma once
 
 #include <vector>
@@ -9,7 +10,7 @@ namespace kafkasim::sim {
 
 /// Starts the reruns that each search needs: the one without a change, those without each fault, and those with the
 /// changes for the finding's cause. Waits only until the metric that measures the symptom is chosen. Returns false if
-/// the reruns have neither a metric nor an expectation to judge.
+/// the symptom has neither a metric nor an expectation, so that no rerun could show an improvement.
 bool begin_reruns(Reruns& reruns, const Finding& finding);
 
 /// Returns the tested changes that are worth reporting. Call begin_reruns() first. If `finding` has no cause, and the

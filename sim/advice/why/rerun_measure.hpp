@@ -8,6 +8,6 @@ namespace kafkasim::sim {
 /// Says what the reruns measure, such as "The reruns measure 'lag', which is 120 in this run". The message is empty if
 /// the reruns judge an expectation, have no metric, or measure the number in the headline. `result` is the original
 /// run.
-Message measure_of(const Result& result, const Answer& answer);
+Message rerun_measure_note(const Result& result, const Answer& answer);
 
 }  // namespace kafkasim::sim

@@ -10,6 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
+// The priorities, from the lowest to the highest.
 enum class ExcerptPriority : std::uint8_t { minor_event, other_event, fault_or_finding };
 
 ExcerptPriority excerpt_priority(const StoryLine& line) {
@@ -18,7 +19,7 @@ ExcerptPriority excerpt_priority(const StoryLine& line) {
   return line.minor ? ExcerptPriority::minor_event : ExcerptPriority::other_event;
 }
 
-// Keeps those of the indices `lines` that have the highest priority, in the order of the story.
+// `lines` has indices into `story`. The function keeps the few with the highest priority, in the order of the story.
 std::vector<std::size_t> most_important_lines(const std::vector<StoryLine>& story, std::vector<std::size_t> lines) {
   constexpr std::size_t kMostExcerptLines = 8;
   stable_order(lines,
@@ -42,12 +43,13 @@ bool line_shows_finding(const Result& result, const StoryLine& line, const Findi
   return std::ranges::contains(line.findings, index);
 }
 
-// A line can cover a range of events. A line that shows a finding does not count as evidence.
+// The evidence of a finding is the set of the simulation events that led to it. A line covers a range of events that
+// begins at `line.event`, and shows evidence if that range has such an event. A line that shows a finding never counts.
 bool line_shows_evidence(const StoryLine& line, const Finding& finding) {
   if (!line.findings.empty()) return false;
   const auto& evidence = finding.explanation.evidence;
-  const auto next_event = evidence.lower_bound(line.event);
-  return next_event != evidence.end() && covers_event(line, *next_event);
+  const auto first_evidence_from_line = evidence.lower_bound(line.event);
+  return first_evidence_from_line != evidence.end() && covers_event(line, *first_evidence_from_line);
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
-// The first runs of all variants. They decide which variant an answer explains, and what else it mentions.
+// The first runs of all variants. They decide which variant an answer explains, and which variants it names as
+// unaffected. A subject is what the user asks about, such as "lost" or "outage:2".
 #pragma once
 
 #include <optional>
@@ -17,9 +18,6 @@ struct VariantResults {
   /// The index of the variant in which the subject is worst, if any variant has it. Throws OutputError if the subject
   /// is an expectation that no variant has.
   std::optional<std::size_t> most_affected(const WhySubject& subject) const;
-
-  /// The problems of `result` that an answer mentions if the user has named no subject.
-  std::vector<OtherProblem> problems_besides(const Result& result, const Answer& answer) const;
 
   /// Describes the other variants that have the symptom's client, but not the symptom.
   std::vector<std::string> unaffected_variants(const Result& result, const Symptom& symptom) const;

@@ -43,9 +43,11 @@ class WhyListener {
   /// Called a few times a second. Returning false stops the first runs of the variants, which gives a NoAnswer.
   virtual bool go_on() { return true; }
   virtual void variants_have_run(const std::vector<Result>& /*results*/) {}
+  /// The answer now has its headline and its causes.
   virtual void harm_is_known(const Answer& /*answer*/) {}
-  /// The answer now has the trace of its record, and the results of the reruns without each fault.
+  /// The answer now has the history of its record, and the results of the reruns without each fault.
   virtual void evidence_is_known(const Answer& /*answer*/) {}
+  /// Can be called several times. `remedies` has only the changes that were tested since the previous call.
   virtual void changes_are_tested(const Answer& /*answer*/, const std::vector<Remedy>& /*remedies*/) {}
 };
 
@@ -54,9 +56,9 @@ struct NoAnswer {
   WhySubject subject;
   std::string client;
   std::vector<Result> results{};  // one for each variant
-  std::string caveat{};           // says what a run has left out, if it was focused
-  bool from_journal = false;      // the run comes from a journal
-  KeylessOrder order{};           // set only if the question may be about the order of records
+  std::string caveat{};           // says that a run has left out load (`--focus`); otherwise empty
+  bool from_journal = false;      // the run is a recording of real applications
+  KeylessOrder order{};           // advice on records without a key; set only if the question may be about order
   Node tree{};                    // the scenario's YAML; set only if `order` has changes
 };
 
