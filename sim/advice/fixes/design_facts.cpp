@@ -138,6 +138,8 @@ std::optional<SaltedKey> salted_key(const ProducerSpec& producer) {
   return std::nullopt;
 }
 
+Duration nominal_time(const DistributionSpec& time) { return Duration{time.first}; }
+
 Duration longest_busy_time(const GroupSpec& group, const Scenario& scenario) {
   const auto p999 = [](const DistributionSpec& time) { return Duration{distribution_of(time).quantile(999, 1000)}; };
   Duration longest{};

@@ -49,6 +49,8 @@ std::optional<SaltedKey> salted_key(const ProducerSpec& producer);
 
 // Groups
 
+/// The first parameter of a distribution of times: its constant, mean, median or minimum.
+Duration nominal_time(const DistributionSpec& time);
 /// The longest time for which a member does not poll. For a time that varies, this is its 99.9th percentile.
 Duration longest_busy_time(const GroupSpec& group, const Scenario& scenario);
 /// The applications that need a new group id, if several share the id of the subject's group. One application keeps

@@ -32,7 +32,8 @@ namespace kafkasim::sim {
 
 struct FixSubject;
 
-/// Finds the part of the scenario that a fix changes. It returns nothing if the scenario has no such part.
+/// Finds the owner of a key: the part of the scenario that has the key, such as a topic or a group. It returns nothing
+/// if the scenario has no such part.
 using FixOwner = std::optional<KeyOwner> (*)(const FixSubject&);
 /// Decides whether a change applies. A condition is called only if the owner of the change exists.
 using FixCondition = bool (*)(const FixSubject&);
@@ -46,7 +47,11 @@ struct FixValue {
   constexpr FixValue(Function function) : computed{function} {}
   // NOLINTEND(google-explicit-constructor)
 
-  std::string_view fixed;
+  std::string yaml_for(const FixSubject& subject) const {
+    return computed != nullptr ? computed(subject) : std::string{fixed};
+  }
+
+  std::string_view fixed;  // is used if `computed` is null
   Function computed = nullptr;
 };
 
@@ -115,14 +120,16 @@ struct Fix {
 
 namespace fixes {
 
-constexpr FixChange set(FixOwner owner, std::string_view key, FixValue value) { return {owner, key, value}; }
+constexpr FixChange set(FixOwner owner, std::string_view key, FixValue value) {
+  return {.owner = owner, .key = key, .value = value};
+}
 /// Like set(), but the change does not apply if the key is at or below the value already.
 constexpr FixChange lower(FixOwner owner, std::string_view key, FixValue value) {
-  return {owner, key, value, Direction::lower};
+  return {.owner = owner, .key = key, .value = value, .direction = Direction::lower};
 }
 /// Like set(), but the change does not apply if the key is at or above the value already.
 constexpr FixChange raise(FixOwner owner, std::string_view key, FixValue value) {
-  return {owner, key, value, Direction::higher};
+  return {.owner = owner, .key = key, .value = value, .direction = Direction::higher};
 }
 
 }  // namespace fixes

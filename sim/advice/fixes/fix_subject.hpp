@@ -1,4 +1,5 @@
-// The parts of a scenario that a finding is about. A fix changes the keys of these parts.
+// The parts of a scenario that a finding is about. A finding is a problem of a run, with the explanation of its cause.
+// A fix changes the keys of these parts.
 #pragma once
 
 #include <string>

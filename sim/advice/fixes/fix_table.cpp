@@ -86,9 +86,19 @@ constexpr Fix kUsualFixes[] = {
 
 std::vector<Fix> fixes_with_causes() {
   std::vector<Fix> rows;
-  for (const std::span<const Fix> section :
-       {replication_fixes(), producer_fixes(), consumer_fixes(), outage_fixes(), rebalance_fixes(), throughput_fixes()})
-    rows.append_range(section);
+  rows.append_range(availability_fixes());
+  rows.append_range(compaction_and_polling_fixes());
+  rows.append_range(replication_fixes());
+  rows.append_range(mirror_fixes());
+  rows.append_range(broker_log_fixes());
+  rows.append_range(retention_fixes());
+  rows.append_range(administration_fixes());
+  rows.append_range(producer_fixes());
+  rows.append_range(consumer_fixes());
+  rows.append_range(outage_fixes());
+  rows.append_range(rebalance_fixes());
+  rows.append_range(throughput_fixes());
+  rows.append_range(share_group_fixes());
   return rows;
 }
 

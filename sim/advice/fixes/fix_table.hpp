@@ -10,6 +10,7 @@
 
 namespace kafkasim::sim {
 
+/// Every row of the table, whatever its cause or its kind of symptom is.
 std::vector<Fix> all_fixes();
 /// The fixes for the cause, and then those for the kind of symptom.
 std::vector<Fix> fixes_for(SymptomKind kind, Cause cause);

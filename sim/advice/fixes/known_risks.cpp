@@ -1,4 +1,5 @@
-// Two tables describe changes: kWeakenedGuarantees and kRiskRows. A change is looked up in that order.
+// Two tables give the disadvantage of a change. A change is looked up in kWeakenedGuarantees, and in kRiskRows if the
+// first table has no row for it. A row has filters that select changes, and the id of a message.
 // - A filter matches the last words of a key, where dots separate the words. The filter "session.timeout.ms" thus also
 //   matches "broker.session.timeout.ms".
 // - The first row that matches applies. A row for a longer key or for one value must come before a more general row.
@@ -11,7 +12,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/common/text/number_format.hpp"
+#include "sim/advice/fixes/value_comparison.hpp"
 #include "sim/scenario/change/key_values.hpp"
 
 namespace kafkasim::sim {
@@ -37,7 +38,6 @@ struct RiskRow {
   ChangePriority priority = ChangePriority::usual;          // is used only in kRiskRows
 };
 
-// The first row that matches applies.
 constexpr RiskRow kRiskRows[] = {
     {{made_lower("broker.session.timeout.ms"), made_lower("zookeeper.session.timeout.ms")},
      "risk.false-failover",
@@ -153,40 +153,6 @@ constexpr RiskRow kWeakenedGuarantees[] = {
     {{set_to("cleanup.policy", "delete")}, "cost.no-compaction"},
 };
 
-// Only a change from one whole number to another has a direction. A current value of -1 means that there is no limit,
-// so each new number is lower.
-Direction direction_of(const Change& change, const Scenario& scenario) {
-  const std::string current = current_value(change.path(), scenario).value_or("");
-  const std::optional<std::int64_t> value = change.count();
-  if (!value || change.yaml() == current) return Direction::none;
-  if (current == "-1") return Direction::lower;
-  if (!is_count(current)) return Direction::none;
-  return *value < std::stoll(current) ? Direction::lower : Direction::higher;
-}
-
-// The factor by which the change raises a capacity or a timeout, rounded up. It is 0 for any other change. It is also 0
-// for a change that removes a limit with the value -1, because no longer run can reach that limit.
-std::int64_t growth_of(const Change& change, const Scenario& scenario) {
-  constexpr std::string_view kLimits[] = {
-      "timeout.ms",         "max.block.ms",  "max.poll.interval.ms",   "retention.ms",        "retention.bytes",
-      "retention.minutes",  "expiration.ms", "lag.time.max.ms",        "compaction.lag.ms",   "lock.duration.ms",
-      "propagation.max.ms", "buffer.memory", "buffering.max.messages", "buffering.max.kbytes"};
-  constexpr std::int64_t kMostGrowth = 100'000;
-  // These two values have units, so direction_of() cannot compare them. The table of fixes multiplies both by ten.
-  constexpr std::int64_t kGrowthOfValuesWithUnits = 10;
-  const KeyPath& path = change.path();
-  if (path.ends_with_words("disk.capacity") || path.ends_with_words("visibility.timeout"))
-    return kGrowthOfValuesWithUnits;
-
-  const auto is_limit = [&](std::string_view name) { return path.ends_with_words(name); };
-  if (std::ranges::none_of(kLimits, is_limit) || direction_of(change, scenario) != Direction::higher) return 0;
-  const std::int64_t before = std::stoll(current_value(path, scenario).value());
-  if (before <= 0) return 0;
-  const std::int64_t after = change.count().value();
-  const std::int64_t rounded_up_ratio = (after - 1) / before + 1;
-  return std::min(kMostGrowth, rounded_up_ratio);
-}
-
 const RiskRow* first_matching_risk_row(std::span<const RiskRow> rows, const Change& change, const Scenario& scenario) {
   const Direction direction = direction_of(change, scenario);
   const auto selects = [&](const ChangeFilter& filter) {
@@ -218,7 +184,7 @@ bool commits_unfinished_work(const Change& change, const Scenario& scenario) {
   return false;
 }
 
-// A change gets either a weakened guarantee or a risk from the tables.
+// Adds either a weakened guarantee or a risk, but not both.
 void add_risk_of_change(Proposal& proposal, const Scenario& scenario) {
   const Change& change = proposal.change;
   if (proposal.weakens_guarantee() && replaces_acks_0(change, scenario)) {
@@ -239,7 +205,6 @@ void add_risk_of_change(Proposal& proposal, const Scenario& scenario) {
 
 void add_risk_of_prerequisite(Proposal& proposal, const Scenario& scenario) {
   const Change& prerequisite = *proposal.prerequisite;
-  proposal.growth = std::max(proposal.growth, growth_of(prerequisite, scenario));
   // A heartbeat interval only accompanies a new session timeout, whose risk the proposal has already.
   if (prerequisite.path().ends_with_words("heartbeat.interval.ms")) return;
   const RiskRow* row = first_matching_risk_row(kRiskRows, prerequisite, scenario);
@@ -249,9 +214,8 @@ void add_risk_of_prerequisite(Proposal& proposal, const Scenario& scenario) {
 }  // namespace
 
 void add_known_risks(Proposal& proposal, const Scenario& scenario) {
-  proposal.direction = direction_of(proposal.change, scenario);
-  proposal.growth = growth_of(proposal.change, scenario);
   if (proposal.risks.empty()) add_risk_of_change(proposal, scenario);
+  // A value that the scenario has already weakens nothing.
   if (proposal.is_already_set) proposal.weakened_guarantee = {};
   if (proposal.prerequisite) add_risk_of_prerequisite(proposal, scenario);
 }

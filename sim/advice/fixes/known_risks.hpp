@@ -7,9 +7,8 @@
 
 namespace kafkasim::sim {
 
-/// Adds the risks, the weakened guarantee, the priority, the growth and the direction that belong to the proposal's
-/// keys. If the proposal has a risk already, the tables are not consulted for Proposal::change, but only for the
-/// prerequisite.
+/// Adds the known disadvantages of the proposal's change: a weakened guarantee, or a risk with its ChangePriority. If
+/// the proposal has a risk already, that risk stands for the change. The risk of a prerequisite is added in both cases.
 void add_known_risks(Proposal& proposal, const Scenario& scenario);
 
 }  // namespace kafkasim::sim

@@ -5,10 +5,12 @@
 #include <ranges>
 #include <set>
 #include <string_view>
+#include <utility>
 
 #include "core/protocol/topic_settings.hpp"
 #include "sim/advice/fixes/key_translation.hpp"
 #include "sim/advice/fixes/known_risks.hpp"
+#include "sim/advice/fixes/value_comparison.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/change/key_values.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -128,8 +130,10 @@ std::vector<Proposal> resets_to_defaults(const Symptom& symptom, const Scenario&
     const std::optional<Change> change = for_timeline(reset, scenario);
     // The instances of a producer have the same settings, so the same reset can occur several times.
     if (!change || std::ranges::contains(proposals, *change, &Proposal::change)) continue;
-    proposals.push_back({.change = *change, .restores_default = true});
-    add_known_risks(proposals.back(), scenario);
+    Proposal proposal{.change = *change, .restores_default = true};
+    set_direction_and_growth(proposal, scenario);
+    add_known_risks(proposal, scenario);
+    proposals.push_back(std::move(proposal));
   }
   return proposals;
 }

@@ -2,7 +2,7 @@
 // 1. It finds the owner, checks the conditions and computes the value.
 // 2. It adapts the key to the client's library and to the timeline. It skips a setting that the release lacks.
 // 3. It compares the new value with the current value, and adds the prerequisite.
-// 4. It adds the risks.
+// 4. It notes in which direction and how far the value moves, and adds the risks.
 // 5. It moves the keys of a pipeline's clients to the pipeline, and lists the conflicting keys.
 #include "sim/advice/fixes/proposals.hpp"
 
@@ -16,6 +16,7 @@
 #include "sim/advice/fixes/fix_table.hpp"
 #include "sim/advice/fixes/key_translation.hpp"
 #include "sim/advice/fixes/known_risks.hpp"
+#include "sim/advice/fixes/value_comparison.hpp"
 #include "sim/scenario/change/key_values.hpp"
 #include "sim/scenario/schema/releases.hpp"
 
@@ -71,7 +72,7 @@ std::optional<Change> change_of_row(const FixChange& row, const FixSubject& subj
   if (!owner) return std::nullopt;
   for (const FixCondition holds : row.conditions)
     if (holds != nullptr && !holds(subject)) return std::nullopt;
-  const std::string value = row.value.computed != nullptr ? row.value.computed(subject) : std::string{row.value.fixed};
+  const std::string value = row.value.yaml_for(subject);
   std::optional<Change> change = for_client_library({{*owner, row.key}, value}, subject.scenario);
   return change && is_in_release(*change, subject.scenario) ? change : std::nullopt;
 }
@@ -125,6 +126,7 @@ std::optional<Proposal> propose(const Fix& fix, const FixSubject& subject) {
     proposal.risks = {fix.risk};
     proposal.priority = fix.priority;
   }
+  set_direction_and_growth(proposal, scenario);
   add_known_risks(proposal, scenario);
 
   // known_risks.cpp lists the keys of producers and groups, so the keys move to a pipeline only after that lookup.

@@ -206,22 +206,24 @@ bool has_workers(const FixSubject& subject) { return subject.member().workers.th
 
 bool has_no_workers(const FixSubject& subject) { return !has_workers(subject); }
 
-// In the next conditions, `first` is the first parameter of a distribution of times: its constant, mean or minimum.
-bool has_cost_for_each_poll(const FixSubject& subject) { return subject.member().process_poll.first > 0; }
+bool has_cost_for_each_poll(const FixSubject& subject) {
+  return nominal_time(subject.member().process_poll) > Duration{};
+}
 
 bool blames_usual_processing(const FixSubject& subject) {
   return !blames_slow_record(subject) && !subject.group->members.empty() &&
-         subject.group->members.front().process.first > 0;
+         nominal_time(subject.group->members.front().process) > Duration{};
 }
 
 bool blames_constant_slow_record(const FixSubject& subject) {
   const DistributionSpec& time = subject.member().slow.process;
-  return blames_slow_record(subject) && time.kind == DistributionSpec::Kind::constant && time.first != 0;
+  return blames_slow_record(subject) && time.kind == DistributionSpec::Kind::constant &&
+         nominal_time(time) != Duration{};
 }
 
 bool has_common_processing_time(const FixSubject& subject) {
   return std::ranges::all_of(subject.group->members, [&](const MemberSpec& member) {
-    return member.process.first == subject.member().process.first;
+    return nominal_time(member.process) == nominal_time(subject.member().process);
   });
 }
 

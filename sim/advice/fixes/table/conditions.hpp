@@ -28,9 +28,11 @@ bool lacks_delivery_timeout(const FixSubject& subject);
 bool expires_offsets_of_active_groups(const FixSubject& subject);
 /// Before KIP-903, a KRaft controller does not check the broker epoch of a replica that joins the ISR.
 bool isr_ignores_broker_epoch(const FixSubject& subject);
+/// The cluster uses KRaft, and its release does not keep eligible leader replicas by default (KIP-966).
 bool lacks_eligible_leader_replicas(const FixSubject& subject);
+/// The cluster uses KRaft. Before KAFKA-17076, the log cleaner removes a last batch that has no record left.
 bool cleaner_removes_last_batch(const FixSubject& subject);
-/// The topic allows an unclean election, but this KRaft controller never begins one.
+/// The topic allows an unclean election, but before KAFKA-12670 a KRaft controller never begins one.
 bool ignores_unclean_election_setting(const FixSubject& subject);
 
 // The topic
@@ -73,7 +75,7 @@ bool sticks_to_one_partition(const FixSubject& subject);
 /// The application chooses the partitions itself. No group selects its slow or failing records by offset, because
 /// another partitioning would change those offsets.
 bool bypasses_partitioner(const FixSubject& subject);
-/// Like bypasses_partitioner(), but false for sarama, whose default partitioner is not sticky.
+/// Like bypasses_partitioner(), but false for sarama, a Go client whose default partitioner is not sticky.
 bool bypasses_sticky_partitioner(const FixSubject& subject);
 bool producer_lacks_bootstrap_broker(const FixSubject& subject);
 

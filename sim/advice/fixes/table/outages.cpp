@@ -1,4 +1,5 @@
 // The fixes for slow failovers, missing controllers and open transactions.
+// A row stands with the problem that it cures, whichever key it changes. fix.hpp explains the form of a row.
 #include "sim/advice/fixes/table/sections.hpp"
 
 namespace kafkasim::sim::fixes {
@@ -74,6 +75,7 @@ std::span<const Fix> outage_fixes() {
       Fix{{last_in_sync_replica_away, leader_dead_until_session_ends, controller_down},
           set(of::topic, "config.unclean.leader.election.enable", "true")}
           .weakens("cost.may-lose"),
+      // KAFKA-12670: the KRaft controller obeys unclean.leader.election.enable.
       Fix{{last_in_sync_replica_away},
           set(of::scenario, "kafka", "3.9").only_if(when::ignores_unclean_election_setting)}
           .weakens("cost.may-lose"),

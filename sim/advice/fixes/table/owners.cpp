@@ -156,10 +156,10 @@ std::optional<KeyOwner> unclean_election(const FixSubject& subject) {
 }
 
 std::optional<KeyOwner> rollback(const FixSubject& subject) {
-  const Release newest = series_of(subject.scenario.release);  // without the patch number
+  const Release own_series = series_of(subject.scenario.release);  // without the patch number
   return last_entry(subject, [&](const Entry& entry) {
     const auto* start = entry.get_if<verbs::ProcessStart>();
-    return start != nullptr && start->version.value_or(newest) < newest;
+    return start != nullptr && start->version.value_or(own_series) < own_series;
   });
 }
 

@@ -23,7 +23,7 @@ std::optional<KeyOwner> largest_topic(const FixSubject& subject);
 std::optional<KeyOwner> new_dead_letter_topic(const FixSubject& subject);
 std::optional<KeyOwner> queue(const FixSubject& subject);
 
-// Producers and pipelines
+// Producers, and pipelines. A pipeline is an application that consumes, processes and produces.
 std::optional<KeyOwner> producer(const FixSubject& subject);
 /// The pipeline or the producer, if each of its transactions has only a few records.
 std::optional<KeyOwner> writer_of_tiny_transactions(const FixSubject& subject);
@@ -51,7 +51,7 @@ std::optional<KeyOwner> deployment(const FixSubject& subject);
 /// A restart that stops all its targets at once.
 std::optional<KeyOwner> simultaneous_restart(const FixSubject& subject);
 std::optional<KeyOwner> unclean_election(const FixSubject& subject);
-/// A start with an older version.
+/// The start of a process with a version that is older than the scenario's release.
 std::optional<KeyOwner> rollback(const FixSubject& subject);
 /// An entry "throttle", which the change adds to the timeline.
 std::optional<KeyOwner> new_throttle_entry(const FixSubject& subject);

@@ -1,4 +1,5 @@
 // The fixes for failed, duplicated and reordered sends.
+// A row stands with the problem that it cures, whichever key it changes. fix.hpp explains the form of a row.
 #include "sim/advice/fixes/table/sections.hpp"
 
 namespace kafkasim::sim::fixes {
@@ -13,6 +14,7 @@ std::span<const Fix> producer_fixes() {
       Fix{{batch_too_large}, lower(of::producer, "config.batch.size", "16384")},
       Fix{{transaction_timeout_too_large}, lower(of::producer, "config.transaction.timeout.ms", "60000")},
       Fix{{transactional_id_expired}, raise(of::cluster, "config.transactional.id.expiration.ms", "604800000")},
+      // With acks=0 the broker sends no response, so the application does not learn that an ACL denies its records.
       Fix{{acl_denied_without_response}, set(of::producer, "config.acks", "all")}.weakens("cost.acl-reported"),
 
       // Timeouts, retries, full buffers and large records
@@ -26,6 +28,7 @@ std::span<const Fix> producer_fixes() {
           raise(of::producer, "config.retry.backoff.ms", "1000")),
       Fix{{delivery_timeout_too_short, min_isr_not_met},
           raise(of::producer, "config.request.timeout.ms", "120000").only_if(when::lacks_delivery_timeout)},
+      // KIP-91: delivery.timeout.ms replaces request.timeout.ms as the limit for a batch that waits to be sent.
       Fix{{delivery_timeout_too_short}, set(of::scenario, "kafka", "2.1").only_if(when::lacks_delivery_timeout)},
       Fix{{thin_link, full_links, quota_exceeded}, set(of::producer, "config.compression.type", "lz4")}.with(
           raise(of::producer, "config.linger.ms", "20")),
@@ -93,7 +96,9 @@ std::span<const Fix> producer_fixes() {
       Fix{{order_only_within_a_partition, key_moved_by_new_partitions},
           lower(of::group, "config.max.poll.records", "1")},
 
-      // One key in several partitions. The first row uses lower(), which does not report a value as already set.
+      // One key in several partitions
+      // For a value that is no number, lower() differs from set() in one point: an answer does not list the row as
+      // "already set" if the scenario has the value.
       Fix{{order_only_within_a_partition, key_salted}, lower(of::producer, "config.partitioner.ignore.keys", "false")},
       Fix{{order_only_within_a_partition, key_salted},
           set(of::producer, "partition", "{ others: hash }").only_if(when::bypasses_partitioner)},

@@ -1,4 +1,5 @@
 // The fixes for long rebalances, and for consumers that an error has ended.
+// A row stands with the problem that it cures, whichever key it changes. fix.hpp explains the form of a row.
 #include "sim/advice/fixes/table/sections.hpp"
 
 namespace kafkasim::sim::fixes {

@@ -11,13 +11,21 @@
 
 namespace kafkasim::sim::fixes {
 
-// The fixes for one cause are tried by their priority, then in the order of these sections and of the rows in each.
+// Each section has its own file in this folder. fix_table.cpp joins the sections in the order below. The fixes for one
+// cause are tried by their priority, and then in the order of the joined rows.
+std::span<const Fix> availability_fixes();
+std::span<const Fix> compaction_and_polling_fixes();
 std::span<const Fix> replication_fixes();
+std::span<const Fix> mirror_fixes();
+std::span<const Fix> broker_log_fixes();
+std::span<const Fix> retention_fixes();
+std::span<const Fix> administration_fixes();
 std::span<const Fix> producer_fixes();
 std::span<const Fix> consumer_fixes();
 std::span<const Fix> outage_fixes();
 std::span<const Fix> rebalance_fixes();
 std::span<const Fix> throughput_fixes();
+std::span<const Fix> share_group_fixes();
 
 // A session timeout needs a heartbeat interval that fits it.
 inline constexpr FixChange kUsualHeartbeat =

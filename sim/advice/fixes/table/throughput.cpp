@@ -1,4 +1,5 @@
 // The fixes for latency, lag and low throughput.
+// A row stands with the problem that it cures, whichever key it changes. fix.hpp explains the form of a row.
 #include "sim/advice/fixes/table/sections.hpp"
 
 namespace kafkasim::sim::fixes {
@@ -6,6 +7,7 @@ namespace kafkasim::sim::fixes {
 std::span<const Fix> throughput_fixes() {
   using enum Cause;
   static constexpr Fix kFixes[] = {
+      // Distant or busy brokers
       Fix{{far_away, small_fetches}, set(of::group, "config.client.rack", to::rack_of_group).only_if(when::has_rack)}
           .with(set(of::cluster, "config.replica.selector.class",
                     "org.apache.kafka.common.replica.RackAwareReplicaSelector")),
@@ -16,6 +18,7 @@ std::span<const Fix> throughput_fixes() {
       Fix{{busy_broker}, raise(of::cluster, "config.num.io.threads", "8")},
       Fix{{busy_broker}, raise(of::producer, "config.linger.ms", "100")},
       Fix{{busy_broker}, lower(of::producer, "config.max.in.flight.requests.per.connection", "11")},
+      // KIP-794: the sticky partitioner no longer sends more records to a slow broker.
       Fix{{sticky_partitioner_skew}, set(of::scenario, "kafka", "3.3")},
       Fix{{share_lock_limit}, lower(of::group, "config.max.poll.records", "50")},
       Fix{{tls_encryption}, set(of::producer, "config.security.protocol", "PLAINTEXT")}.weakens("cost.no-encryption"),
@@ -26,12 +29,14 @@ std::span<const Fix> throughput_fixes() {
       Fix{{no_page_cache}, raise(of::cluster, "host.page.cache", "8GiB")},
       Fix{{random_disk_access}, set(of::cluster, "disk.access", "sequential")},
 
+      // Batches, disks, links and fetches
       Fix{{linger_for_a_full_batch, client_ended}, set(of::producer, "config.linger.ms", "0")},
       Fix{{linger_for_a_full_batch, lossy_link, slow_disk, client_ended}, lower(of::producer, "config.linger.ms", "5")},
       Fix{{linger_for_a_full_batch, one_round_trip_at_a_time}, raise(of::producer, "config.batch.size", "262144")},
       Fix{{one_round_trip_at_a_time}, raise(of::producer, "config.max.in.flight.requests.per.connection", "5")},
       Fix{{one_round_trip_at_a_time, too_few_partitions, uneven_assignment, hot_key, reader_too_slow, small_fetches},
           set(of::topic, "partitions", to::twice_the_partitions)},
+      // The largest value is Kafka's default, with which a broker does not flush after a number of records.
       Fix{{slow_disk}, set(of::topic, "config.flush.messages", "9223372036854775807")},
       Fix{{slow_disk}, set(of::cluster, "disk.fsync", "2ms")},
       Fix{{slow_disk}, set(of::cluster, "disk.stalls", "p99.99 1ms").only_if(when::has_disk_stalls)},
@@ -44,6 +49,7 @@ std::span<const Fix> throughput_fixes() {
       Fix{{fetch_waits_for_bytes}, set(of::group, "config.fetch.min.bytes", "1")},
       Fix{{fetch_waits_for_bytes}, lower(of::group, "config.fetch.max.wait.ms", "50")},
 
+      // Consumers that cannot keep up
       Fix{{reader_too_slow, uneven_assignment, too_few_partitions, hot_key, member_slowed, worked_through_first,
            retention_faster_than_reader, sticky_partitioner},
           raise(of::group, "members", to::number_of_partitions).only_if(when::has_topic)},
@@ -62,6 +68,7 @@ std::span<const Fix> throughput_fixes() {
       Fix{{worked_through_first}, set(of::group, "poll.every", "0ms")},
       Fix{{reader_too_slow}, set(of::group, "members", to::twice_the_members)},
       Fix{{few_records_per_poll}, raise(of::group, "config.max.poll.records", "5000")},
+      // More records arrive between two polls, so each poll returns more of them.
       Fix{{few_records_per_poll}, set(of::group, "poll.every", "1s")},
       Fix{{too_few_partitions, reader_too_slow, waited_after_delivery},
           set(of::group, "workers.threads", to::four_times_the_workers).only_if(when::has_workers)},
@@ -72,6 +79,8 @@ std::span<const Fix> throughput_fixes() {
            share_delivery_limit},
           set(of::group, "slow.records.process", to::quarter_of_slow_processing)
               .only_if(when::blames_constant_slow_record)},
+
+      // Load that is spread unevenly, commits that are too low, and salted keys (one key in several partitions)
       Fix{{slow_message}, set(of::queue_consumers, "prefetch", "1")},
       Fix{{hot_key}, set(of::producer, "key", "none")},
       Fix{{sticky_partitioner}, set(of::producer, "key", "uniform(1000)")},
@@ -79,34 +88,16 @@ std::span<const Fix> throughput_fixes() {
       Fix{{committed_too_low}, set(of::group, "commit", "sync")},
       Fix{{key_salted}, set(of::producer, "partition", to::one_partition_for_salted_key).only_if(when::has_salted_key)}
           .weakens("cost.hot-partition"),
+
+      // Schemas that the registry rejects, or that a consumer cannot read
       Fix{{schema_rejected}, set(of::registry, "compatibility", "FORWARD")}.weakens("cost.older-records"),
       Fix{{schema_rejected}, set(of::registry, "compatibility", "BACKWARD")}.weakens("cost.consumers-first"),
       Fix{{schema_rejected}, set(of::registry, "compatibility", "NONE")}.weakens("cost.no-schema-check"),
       Fix{{schema_unreadable}, set(of::group, "schema", to::last_schema).only_if(when::has_schemas)},
+
+      // Processing that takes too long
       Fix{{reader_too_slow, uneven_assignment, too_few_partitions, hot_key, retention_faster_than_reader,
            key_moved_by_new_partitions, poll_interval_exceeded, worked_through_first, sticky_partitioner},
-          set(of::group, "process", to::quarter_of_processing)
-              .only_if(when::blames_usual_processing, when::has_common_processing_time)},
-      Fix{{share_lock_expired, share_delivery_limit},
-          raise(of::group, "config.share.record.lock.duration.ms", "60000")},
-      Fix{{share_lock_held, share_lock_limit}, lower(of::group, "config.share.record.lock.duration.ms", "15000")},
-      Fix{{share_lock_expired, share_session_ended, share_leader_changed, share_batch_held, share_member_slowed},
-          lower(of::group, "config.max.poll.records", "1")},
-      Fix{{share_lock_expired, share_batch_held, share_member_slowed},
-          set(of::group, "config.share.acquire.mode", "record_limit")},
-      Fix{{share_lock_expired, share_batch_held, share_member_slowed}, lower(of::group, "config.max.poll.records", "1")}
-          .with(set(of::group, "config.share.acquire.mode", "record_limit")),
-      Fix{{share_session_ended, share_leader_changed, share_accepted_before_processing},
-          set(of::group, "commit", "sync")},
-      Fix{{share_session_ended, share_leader_changed, share_lock_expired}, set(of::group, "commit", "sync.record")},
-      Fix{{share_commit_wait}, set(of::group, "commit", "auto")},
-      Fix{{share_delivery_limit}, raise(of::group, "config.share.delivery.count.limit", "10")},
-      Fix{{share_offset_reset}, set(of::group, "config.share.auto.offset.reset", "earliest")},
-      Fix{{share_records_deleted}, set(of::topic, "config.retention.ms", "-1")},
-      Fix{{share_no_order}, set(of::group, "members", "1")},
-      Fix{{share_lock_limit}, raise(of::group, "config.share.partition.max.record.locks", "4000")},
-      Fix{{share_group_too_slow, share_dead_member}, set(of::group, "members", to::twice_the_members)},
-      Fix{{share_group_too_slow},
           set(of::group, "process", to::quarter_of_processing)
               .only_if(when::blames_usual_processing, when::has_common_processing_time)},
   };

@@ -32,7 +32,7 @@ std::string keys_of_copied_group(const GroupSpec& group, const std::vector<std::
   std::string keys = "topics: [" + joined(topics, ", ") + "]";
   if (group.prototype.config.client.is_librdkafka()) keys += ", client: librdkafka";
   if (group.members.size() > 1) keys += ", members: " + std::to_string(group.members.size());
-  const std::int64_t micros = Duration{group.prototype.process.first} / 1us;
+  const std::int64_t micros = nominal_time(group.prototype.process) / 1us;
   keys += micros % 1000 == 0 ? fmt::format(", process: {}ms", micros / 1000) : fmt::format(", process: {}us", micros);
   return keys;
 }
@@ -57,7 +57,9 @@ std::string ten_times_the_disk(const FixSubject& subject) {
   return std::to_string(*subject.cluster().disk.capacity_bytes * 10) + "B";
 }
 
-std::string newest_version(const FixSubject& subject) { return release_name(series_of(subject.scenario.release)); }
+std::string release_series_of_scenario(const FixSubject& subject) {
+  return release_name(series_of(subject.scenario.release));
+}
 
 std::string three_replicas(const FixSubject& subject) {
   return assignment_text(
@@ -170,7 +172,7 @@ std::string records_of_half_the_interval(const FixSubject& subject) {
   const bool counts_two_polls = config.group_protocol == GroupProtocol::consumer && !config.client.is_librdkafka() &&
                                 config.client.rules.poll_may_skip_notification;
   const Duration time_of_poll = config.max_poll_interval / (counts_two_polls ? 4 : 2);
-  const Duration time_of_record{member.process.first};
+  const Duration time_of_record = nominal_time(member.process);
   return std::to_string(std::max<std::int64_t>(1, time_of_poll / time_of_record));
 }
 
@@ -182,11 +184,11 @@ std::string twice_the_busy_time(const FixSubject& subject) {
 }
 
 std::string quarter_of_processing(const FixSubject& subject) {
-  return quarter_of(Duration{subject.group->members.front().process.first});
+  return quarter_of(nominal_time(subject.group->members.front().process));
 }
 
 std::string quarter_of_slow_processing(const FixSubject& subject) {
-  return quarter_of(Duration{subject.member().slow.process.first});
+  return quarter_of(nominal_time(subject.member().slow.process));
 }
 
 std::string backoff_that_outlasts_failures(const FixSubject& subject) {

@@ -17,8 +17,8 @@ std::string next_odd_servers(const FixSubject& subject);
 std::string three_racks(const FixSubject& subject);
 std::string all_racks(const FixSubject& subject);
 std::string ten_times_the_disk(const FixSubject& subject);
-/// The scenario's release without its patch number.
-std::string newest_version(const FixSubject& subject);
+/// The scenario's release without its patch number: 3.9.1 gives "3.9".
+std::string release_series_of_scenario(const FixSubject& subject);
 
 // Replicas
 /// The topic's explicit assignment, with three replicas for each partition.
