@@ -16,7 +16,8 @@ namespace {
 // this.
 constexpr Duration kNoticeableWait = 1s;
 
-// Whether the selected share of `records` is so small that a run may have no such record.
+// Whether the selected share of `records` is so small that a run may have no such record. A selection that is limited
+// to a period (`during`) never counts as rare.
 bool is_rare(const RecordSelection& selection, std::int64_t records) {
   // With this many expected records, one run in 3,000 has none.
   constexpr double kEnoughRareRecords = 8;

@@ -17,7 +17,7 @@ struct Baseline {
   Instant end = kStart;  // the end of the traffic
 };
 
-/// The clients that fall behind without a fault.
+/// The overloaded clients, which fall behind without a fault: their backlog grows, and a record waits noticeably long.
 std::vector<std::string> overloaded_clients(const Baseline& baseline);
 
 /// Whether records wait so long that a longer run may show a higher peak of their waiting time.

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/advice/review/plan_runner.hpp"
 #include "sim/advice/review/review_runs.hpp"
 #include "sim/advice/review/row_runner.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -57,8 +58,10 @@ std::vector<Change> changes_of_run(Review& review, std::size_t design_index, con
   if (!fault) throw_fault_cannot_run(name, design, "it has no such fault");
   const FaultPlan plan =
       plan_of_run({.review = &review, .design = design_index, .id = {.fault = *fault, .seed = seed}});
-  // A plan without changes has one of the two reasons.
-  if (plan.changes.empty()) throw_fault_cannot_run(name, design, plan.not_applicable + plan.untested);
+  if (plan.changes.empty()) {
+    const std::string reason = plan.not_applicable + plan.untested;  // only one of the two texts is set
+    throw_fault_cannot_run(name, design, reason);
+  }
   // The scenario is loaded only to find its errors.
   load_plan({.source = review.source, .design = design, .fault = *fault}, plan);
   return plan.changes;

@@ -55,8 +55,9 @@ void add_entries(const ReviewFault& fault, const FaultTarget& target, Node& time
   }
 }
 
-// Pauses the groups that write to a topic. A group is paused later than the groups that read its output, so that each
-// one has a backlog: if group A feeds group B, B is paused 4 s before the begin, and A 2 s before the begin.
+// Pauses the groups that write to a topic, and resumes them after the begin. A group is paused later than the groups
+// that read its output, so that each group has a backlog: if group A feeds group B, B (depth 2) is paused 4 s before
+// the begin, and A (depth 1) 2 s before the begin.
 void add_backlog(const Design& design, Instant begin, Duration resume_after, Node& timeline) {
   const auto add_entry = [&](const char* verb, const GroupSpec& group, Instant at) {
     Node& entry = timeline.items.emplace_back();
@@ -87,9 +88,10 @@ Duration last_time_in(const Node* node) {
 // A scenario must not end before a fixed time of its timeline. The result is the next whole second after the last one.
 Duration duration_for_timeline(const Node& timeline) {
   Duration end{};
-  for (const Node& entry : timeline.items)
-    end = std::max(
-        end, last_time_in(entry.find("at")) + last_time_in(entry.find("every")) + last_time_in(entry.find("for")));
+  for (const Node& entry : timeline.items) {
+    const Duration last_begin = last_time_in(entry.find("at")) + last_time_in(entry.find("every"));
+    end = std::max(end, last_begin + last_time_in(entry.find("for")));
+  }
   return (end / 1s + 1) * 1s;
 }
 
@@ -98,7 +100,8 @@ Duration doubled_peak_age(const FigureValue& peak_age) {
   return (Duration{peak_age.amount} * 2 + 1ms - 1ns) / 1ms * 1ms;
 }
 
-// The value of `recovery.limits`. A client has recovered when the age of its records is within its limit again.
+// The value of `recovery.limits`. The age of a record is the time that it has waited. A client has recovered when the
+// age of its records is within its limit again.
 Node recovery_limits(const Design& design, const Baseline& baseline) {
   constexpr Duration kLeastAgeLimit = 1s;
   const std::vector<std::string> overloaded = overloaded_clients(baseline);
@@ -112,7 +115,8 @@ Node recovery_limits(const Design& design, const Baseline& baseline) {
   }
   // The scenario's own limits take precedence.
   const Node* own_recovery = design.tree.find("recovery");
-  if (const Node* own_limits = own_recovery == nullptr ? nullptr : own_recovery->find("limits"))
+  if (own_recovery == nullptr) return limits;
+  if (const Node* own_limits = own_recovery->find("limits"))
     for (const Field& own : own_limits->fields) set_field(limits, own.key, own.value);
   return limits;
 }
@@ -126,7 +130,7 @@ void add_recovery(const Design& design, const Baseline& baseline, TrafficEnd tra
 }
 
 // Sets `expect` to the lines of `own_expect`, followed by the conditions of the goals. `own_expect` is the scenario's
-// own `expect` if the run keeps it. Without any condition, the key needs no change.
+// own `expect` if the run keeps it. If the goals add no condition, the key needs no change.
 void add_goals(const Design& design, const ReviewFault& fault, FaultPlan& plan, const Node* own_expect = nullptr) {
   Node expect = own_expect == nullptr ? Node{} : *own_expect;
   expect.kind = Node::Kind::list;
@@ -140,7 +144,8 @@ void add_goals(const Design& design, const ReviewFault& fault, FaultPlan& plan, 
   if (expect.items.size() > own_lines) set_key(plan, "expect", expect);
 }
 
-void add_steady_run(const Design& design, const ReviewFault& fault, Duration duration, FaultPlan& plan) {
+// Sets the changes that all runs with steady traffic have: that traffic, the name, the duration and the goals.
+void set_steady_run(const Design& design, const ReviewFault& fault, Duration duration, FaultPlan& plan) {
   plan.changes = design.steady_changes;
   set_key(plan, "name", scalar_node(design.scenario->name + ": " + fault.label));
   set_key(plan, "duration", seconds_node(duration));
@@ -157,7 +162,7 @@ FaultPlan plan_with_targets(const Design& design, const ReviewFault& fault, cons
   for (const FaultTarget& target : chosen.targets) add_entries(fault, target, timeline);
   if (fault.backlog) add_backlog(design, chosen.targets.front().begin, *fault.backlog, timeline);
   FaultPlan plan = chosen.plan;
-  add_steady_run(design, fault, std::max(min_duration, duration_for_timeline(timeline)), plan);
+  set_steady_run(design, fault, std::max(min_duration, duration_for_timeline(timeline)), plan);
   plan.timeline = yaml_text(timeline, YamlStyle::one_line);
   set_key(plan, "timeline", std::move(timeline));
   return plan;
@@ -182,7 +187,7 @@ Duration longest_commit_interval(const Scenario& scenario, const std::string& gr
 
 FaultPlan plan_baseline(const Design& design, Instant end) {
   FaultPlan plan;
-  add_steady_run(design, design.faults[kRowWithoutFault], end - kStart, plan);
+  set_steady_run(design, design.faults[kRowWithoutFault], end - kStart, plan);
   remove_keys(plan, {"recovery"});
   return plan;
 }
@@ -200,10 +205,11 @@ FaultPlan plan_fault(const Design& design, const ReviewFault& fault, const Basel
   return plan;
 }
 
-FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline, bool extends) {
+FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline,
+                            OwnTimelineMode mode) {
   FaultPlan plan;
   if (const Node* timeline = design.tree.find("timeline")) plan.timeline = yaml_text(*timeline, YamlStyle::one_line);
-  if (extends) {
+  if (mode == OwnTimelineMode::extended) {
     remove_keys(plan, {"expect", "ask"});
     add_recovery(design, baseline, TrafficEnd::at_recovery, plan);
     add_goals(design, fault, plan);
@@ -236,6 +242,7 @@ FaultPlan plan_step_search(const Design& design, const ReviewFault& fault, const
 
 FaultPlan plan_step(const Design& design, const ReviewFault& fault, const Baseline& baseline, FaultTargets chosen,
                     std::size_t index, const HarmfulStep& step) {
+  // Each other target crashes when it next has a record, or together with the stepped target if it gets no more.
   for (FaultTarget& target : chosen.targets) target.begin = target.work->first_moment(step.crash).value_or(step.crash);
   FaultTarget& stepped_target = chosen.targets.at(index);
   stepped_target.begin = step.crash;

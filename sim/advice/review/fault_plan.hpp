@@ -1,10 +1,12 @@
 // Plans the runs of a review. A plan has the changes that turn the user's scenario into one run: its traffic, the
 // timeline of the fault, the goals as lines of `expect`, and the limits by which the recovery is judged.
 //
-// `baseline` is the run without a fault that has the same seed. An own fault is one of the key `review.faults`.
+// `baseline` is the run without a fault that has the same seed. A standard fault comes from
+// scenarios/standard-faults.yml, and an own fault from the scenario's key `review.faults`.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <span>
 
@@ -16,23 +18,30 @@ namespace kafkasim::sim {
 /// The run without a fault, with traffic until `end`.
 FaultPlan plan_baseline(const Design& design, Instant end);
 
-/// An own fault at the earliest time, whether it meets a record or not. The plan is only loaded, to find errors.
+/// An own fault at the earliest time, whether it affects a record or not. The plan is only loaded, to find errors.
 FaultPlan plan_draft(const Design& design, const ReviewFault& fault);
 
-/// A standard or an own fault. If `chosen` has no target, the plan has no changes, but only the reason.
+/// A standard or an own fault. If `chosen` has no target, the plan has no changes, and only says why it cannot run.
 FaultPlan plan_fault(const Design& design, const ReviewFault& fault, const Baseline& baseline,
                      const FaultTargets& chosen);
 
-/// The scenario's own run. With `extends`, its traffic lasts until the clients have recovered, and its expectations
-/// are left out, because they may count the records.
-FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline, bool extends);
+enum class OwnTimelineMode : std::uint8_t {
+  as_written,  // the run keeps the scenario's duration and its expectations
+  /// The traffic lasts until the clients have recovered. The expectations are left out, because they may count records.
+  extended,
+};
+
+/// The run with the scenario's own timeline and traffic.
+FaultPlan plan_own_timeline(const Design& design, const ReviewFault& fault, const Baseline& baseline,
+                            OwnTimelineMode mode);
 
 /// The scenario as the user wrote it, but without its timeline and its expectations. The run shows what the start of
 /// the clients does by itself.
 FaultPlan plan_own_start(const Design& design);
 
-/// The scenario in which harmful_steps() tries the crashes of this target. `held` is a record that the member
-/// processes for longer than usual, so that an automatic commit comes during the processing.
+/// The scenario in which harmful_steps() crashes the target, a member, at each step of its work, such as between
+/// processing a record and committing its offset. `held` is a record that the member processes for longer than usual,
+/// so that an automatic commit comes during the processing.
 FaultPlan plan_step_search(const Design& design, const ReviewFault& fault, const FaultTarget& target,
                            const std::optional<HeldRecord>& held);
 

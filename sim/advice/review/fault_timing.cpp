@@ -13,7 +13,7 @@ Instant earliest_begin_of_run(const Design& design, std::size_t run) {
 }
 
 // The time from the begin of the fault to the moment at which `work` must have a record in the run without a fault.
-Duration time_to_met_record(const Design& design, const ReviewFault& fault, const ObservedWork& work) {
+Duration time_to_affected_record(const Design& design, const ReviewFault& fault, const ObservedWork& work) {
   constexpr Duration kMarginInBacklog = kWriterBacklog / 4;  // keeps the record well inside the backlog
   const std::optional<Duration> backlog_end = writer_backlog_end(design, fault, work);
   return backlog_end ? *backlog_end - kMarginInBacklog : fault.after;
@@ -23,7 +23,7 @@ Duration time_to_met_record(const Design& design, const ReviewFault& fault, cons
 
 std::optional<Instant> fault_begin_for(const Design& design, const ReviewFault& fault, const ObservedWork& work,
                                        std::size_t run) {
-  const Duration time_to_record = time_to_met_record(design, fault, work);
+  const Duration time_to_record = time_to_affected_record(design, fault, work);
   const std::optional<Instant> moment = work.first_moment(earliest_begin_of_run(design, run) + time_to_record);
   if (!moment) return std::nullopt;
   return *moment - time_to_record;
@@ -37,7 +37,8 @@ std::optional<Duration> writer_backlog_end(const Design& design, const ReviewFau
   if (!fault.backlog || topic == design.writers.of_topics.end()) return std::nullopt;
   const int depth = topic->second;
   if (depth == 0) return std::nullopt;
-  return kWriterBacklog * (1 - depth);
+  const Duration backlog_begin = -kWriterBacklog * depth;
+  return backlog_begin + kWriterBacklog;
 }
 
 }  // namespace kafkasim::sim

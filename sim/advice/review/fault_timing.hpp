@@ -9,15 +9,18 @@
 
 namespace kafkasim::sim {
 
-/// The begin at which the fault meets a record of `work`. `run` is the index of the run in its cycle of seeds. Returns
-/// nothing if `work` has no record that is late enough.
+/// The earliest begin at which the fault affects a record of `work`. The runs of a cycle (see Design::cycle_length)
+/// begin at different times, and `run` is the index in that cycle. Returns nothing if `work` has no record that is late
+/// enough.
 std::optional<Instant> fault_begin_for(const Design& design, const ReviewFault& fault, const ObservedWork& work,
                                        std::size_t run);
 
-/// A fault with ReviewFault::backlog pauses the groups that write. Under the fault, such a group then writes the
-/// records that it writes before the begin in the run without a fault. This function returns the end of that earlier
-/// period for the topic of `partition`, counted from the begin, so the result is 0 or negative. Returns nothing if the
-/// fault pauses no group, or if a producer writes the topic directly.
+/// A fault with ReviewFault::backlog pauses the groups that write, shortly before its begin. During the fault, such a
+/// group writes its backlog: the records that it writes during the time of the pause in the run without a fault.
+///
+/// The function returns when the backlog for the topic of `partition` ends in the run without a fault, counted from the
+/// begin. For example, -2 s means that the backlog has the records from 4 s to 2 s before the begin. Returns nothing if
+/// the fault pauses no group, or if a producer writes the topic directly.
 std::optional<Duration> writer_backlog_end(const Design& design, const ReviewFault& fault,
                                            const ObservedWork& partition);
 

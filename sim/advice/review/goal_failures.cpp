@@ -14,8 +14,9 @@ void remove_failures_about_recovery_time(std::span<const ReviewGoal> goals, Faul
   });
 }
 
-// The value that fails the default goal `recovery`, or null. The bound applies to each step of the fault, but a failure
-// states the recovery from the whole fault, because the table shows that figure.
+// The value that fails the default goal `recovery`, or null. The time limit applies to each step of the fault, such
+// as one restart of a rolling restart. A failure states the recovery from the whole fault, because the review's table
+// shows that figure.
 const FigureValue* value_failing_recovery_goal(const ReviewGoal& goal, const ReviewFault& fault,
                                                std::span<const FigureValue> figures) {
   const FigureValue* slowest_step = highest_value(figures, Figure::step_recovery);
@@ -23,7 +24,9 @@ const FigureValue* value_failing_recovery_goal(const ReviewGoal& goal, const Rev
   const FigureValue* recovery = highest_value(figures, Figure::recovery);
   if (recovery == nullptr) return nullptr;
   // The time limit does not apply to a row with two faults, but its records must not wait forever.
-  return goal.applies_to(fault) || recovery->amount == kNotRecovered ? recovery : nullptr;
+  const bool has_time_limit = goal.applies_to(fault);
+  const bool never_recovers = recovery->amount == kNotRecovered;
+  return has_time_limit || never_recovers ? recovery : nullptr;
 }
 
 // Returns null if the goal holds, or if it is no default goal.
@@ -36,7 +39,7 @@ const FigureValue* value_failing_default_goal(const ReviewGoal& goal, const Revi
   return judged_figure(goal, figures, harms);  // any harm of the goal's kind fails it
 }
 
-// Repeated work has no goal, so it never counts as accepted.
+// A harm is accepted if the goal about its kind does not fail. Repeated work has no goal, so it is never accepted.
 bool is_harm_accepted(const ReviewedHarm& harm, std::span<const ReviewGoal> goals, const FaultRun& run) {
   if (harm.kind == HarmKind::repeated_work) return false;
   return std::ranges::none_of(run.failures,

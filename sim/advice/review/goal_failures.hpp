@@ -1,5 +1,6 @@
-// Decides which goals a run fails. The simulation has checked the goals with conditions, as lines of `expect`. The
-// default goals are judged afterwards, from the figures of the run.
+// Decides which goals a run fails. The simulation has already checked the conditions that the user has written, as
+// lines of `expect`. The default goals (`missing`, `duplicates`, `order` and `recovery`) are judged afterwards from the
+// figures of the run, which are its measured amounts, such as the lost records of a producer.
 #pragma once
 
 #include <span>

@@ -5,7 +5,8 @@
 //   3. It finds the topics that the fault affects, and remembers them and the partition for the later runs.
 //
 // The "location" of a partition is what fails: the broker that leads it or, for a fault of a rack, that broker's rack.
-// The leader of a partition of an internal topic is a coordinator.
+// The leader of a partition of an internal topic is a coordinator. A coordinator is "due" if the run should make it
+// fail. A zone is a rack, and it is "critical" if the quorum, a group or a partition cannot work without it.
 #include "sim/advice/review/leader_choice.hpp"
 
 #include <algorithm>
@@ -23,7 +24,7 @@ namespace {
 class FaultLeaderChooser {
  public:
   FaultLeaderChooser(const Design& design, const ReviewFault& fault, std::span<const Baseline> cycle)
-      : design_{design}, fault_{fault}, cycle_{cycle}, last_work_{cycle.back().work} {}
+      : design_{design}, fault_{fault}, cycle_{cycle}, requested_work_{cycle.back().work} {}
 
   /// The caller passes the runs of the cycle in order, beginning with 0.
   std::optional<ChosenLeader> choose(std::size_t run) {
@@ -54,7 +55,7 @@ class FaultLeaderChooser {
   /// What the ranks of one run need to know about the locations.
   struct Locations {
     std::set<std::string> critical_zones{};         // empty unless a rack fails
-    std::set<std::string> with_due_coordinator{};   // by is_due_coordinator()
+    std::set<std::string> with_due_coordinator{};   // the locations for which is_due_coordinator() holds
     std::map<std::string, std::int64_t> records{};  // of each location, without those of internal topics
   };
 
@@ -64,7 +65,7 @@ class FaultLeaderChooser {
   bool fails_rack() const { return fault_.meets == ReviewFault::Subject::rack; }
 
   // Whether the run is the last one that a row has by default.
-  bool is_last_run(std::size_t run) const { return run + 1 == design_.default_seed_count; }
+  bool is_last_default_run(std::size_t run) const { return run + 1 == design_.default_seed_count; }
 
   const std::string& location_of(const ObservedWork& partition) const {
     return fails_rack() ? partition.leader_rack : partition.leader;
@@ -72,9 +73,10 @@ class FaultLeaderChooser {
 
   // Whether this run should target the leader of this internal partition. The last run does so if no earlier run has
   // targeted a coordinator of that topic. Each run does so if the partition has one replica, despite several brokers.
+  // A fault that needs followers never targets a coordinator.
   bool is_due_coordinator(const ObservedWork& partition, std::size_t run) const {
     if (fault_.has_need(ReviewFault::Need::replicas)) return false;
-    const bool is_last_chance = is_last_run(run) && !picked_names_.contains(partition.owner);
+    const bool is_last_chance = is_last_default_run(run) && !picked_names_.contains(partition.owner);
     const bool lacks_followers = partition.replicas.size() == 1 && design_.scenario->cluster.brokers > 1;
     return is_last_chance || lacks_followers;
   }
@@ -129,8 +131,8 @@ class FaultLeaderChooser {
     std::vector<std::string> zones;
     for (const std::string& zone : critical_zones(*design_.scenario, cycle_[run].work)) {
       // A zone with only voters gets the last run, so that the other runs are left for the zones of the brokers.
-      if (has_only_voters(last_work_, zone) && !is_last_run(run)) continue;
-      if (needs_replica_of_target && !has_replica_in(last_work_, target, zone)) continue;
+      if (has_only_voters(requested_work_, zone) && !is_last_default_run(run)) continue;
+      if (needs_replica_of_target && !has_replica_in(requested_work_, target, zone)) continue;
       zones.push_back(zone);
     }
     return zones.empty() ? target.leader_rack : zones[run % zones.size()];
@@ -156,7 +158,8 @@ class FaultLeaderChooser {
   bool is_affected(const ObservedWork& partition, const ChosenLeader& chosen) const {
     const bool has_record_before_failover =
         partition.has_moment_between(chosen.begin, chosen.begin + kShortestFailover);
-    if (!chosen.zone.empty()) return has_replica_in(last_work_, partition, chosen.zone) && has_record_before_failover;
+    const bool zone_fails = !chosen.zone.empty();
+    if (zone_fails) return has_replica_in(requested_work_, partition, chosen.zone) && has_record_before_failover;
     if (&partition == chosen.partition) return true;
     if (fault_.backlog) return loses_last_replica(partition, chosen);
     return partition.leader == chosen.partition->leader && has_record_before_failover;
@@ -184,7 +187,7 @@ class FaultLeaderChooser {
   const Design& design_;
   const ReviewFault& fault_;
   std::span<const Baseline> cycle_;
-  const ObservedRun& last_work_;  // of the last baseline in `cycle_`
+  const ObservedRun& requested_work_;  // of the run whose choice is returned, which is the last one in `cycle_`
 
   // The choices of the earlier runs:
   std::multiset<std::string> picked_names_;  // of topics and of partitions

@@ -1,4 +1,5 @@
-// Chooses the partition whose leader, or whose zone, fails in one run of a review.
+// Chooses the partition whose leader, or whose zone, fails in one run of a review. The seeds of a review form cycles
+// of Design::cycle_length runs, and the runs of a cycle take different topics and brokers where they can.
 #pragma once
 
 #include <optional>
@@ -18,10 +19,11 @@ struct ChosenLeader {
   std::set<std::string> affected_topics{};
 };
 
-/// Whether the partition has the followers that the fault may need.
+/// Returns false only if the fault needs followers, and the partition has one replica.
 bool has_replicas_for_fault(const ObservedWork& partition, const ReviewFault& fault);
 
-/// `cycle` has the baselines (the runs without a fault) from the first seed of the cycle to the seed of this run.
+/// `cycle` has the baselines (the runs without a fault) from the first seed of the cycle to the seed of this run. The
+/// earlier ones are needed to repeat the choices of the earlier runs.
 /// Returns nothing if no suitable partition has a record in this run.
 std::optional<ChosenLeader> choose_fault_leader(const Design& design, const ReviewFault& fault,
                                                 std::span<const Baseline> cycle);

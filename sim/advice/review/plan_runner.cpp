@@ -1,5 +1,6 @@
 #include "sim/advice/review/plan_runner.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <utility>
@@ -10,23 +11,41 @@
 #include "sim/advice/review/goal_failures.hpp"
 #include "sim/advice/review/usual_harms.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/run/expect/condition.hpp"
 #include "sim/run/simulation/warm_start.hpp"
 #include "sim/scenario/change/shell_text.hpp"
+#include "sim/scenario/literals/hints.hpp"
 
 namespace kafkasim::sim {
 namespace {
+
+// Describes the first error, at its own line or else at the line of the fault.
+std::string plan_error_text(const RowRequest& request, const std::vector<Diagnostic>& diagnostics) {
+  const auto error = std::ranges::find(diagnostics, Diagnostic::Severity::error, &Diagnostic::severity);
+  INVARIANT(error != diagnostics.end(), "a variant that is not loaded has an error");
+  const ReviewFault& fault = request.requested_fault();
+  const int line = error->place.line > 0 ? error->place.line : fault.place.line;
+  const std::string line_suffix = line > 0 ? ":" + std::to_string(line) : "";
+  return request.source.file + line_suffix + ": in the row " + in_quotes(fault.label) + ": " + error->message;
+}
 
 void note_entries_without_effect(const Scenario& scenario, ReviewedRun& run) {
   for (const std::size_t index : run.outcome.idle_entries)
     run.note_untested("its entry " + std::string{scenario.timeline[index].verb().name} + " had no effect");
 }
 
+// Whether the figure counts records that a group has not processed, or sends of a producer that have no result. The
+// sends of a group's members do not count.
+bool counts_unfinished_records(const Scenario& scenario, const FigureValue& value) {
+  if (value.figure == Figure::waiting_records) return true;
+  return value.figure == Figure::indeterminate && value.role == ClientRole::producer &&
+         !is_output_of_members(scenario, value);
+}
+
 // Records that still wait at the end are neither missing nor safe, so the run proves nothing about them.
 void note_unfinished_records(const Scenario& scenario, ReviewedRun& run) {
   for (const FigureValue& value : run.outcome.figures) {
-    const bool counts_unanswered_sends = value.figure == Figure::indeterminate && value.role == ClientRole::producer &&
-                                         !is_output_of_members(scenario, value);
-    if (value.amount > 0 && (counts_unanswered_sends || value.figure == Figure::waiting_records)) {
+    if (value.amount > 0 && counts_unfinished_records(scenario, value)) {
       run.note_untested("records of " + value.client + " still waited when the run ended");
       return;
     }
@@ -57,7 +76,22 @@ void separate_goal_warnings(const Design& design, const Scenario& scenario, Revi
 
 }  // namespace
 
+Scenario load_plan(const RowRequest& request, const FaultPlan& plan) {
+  const ReviewSource& source = request.source;
+  const std::string& variant = request.design.scenario->variant;
+  LoadOptions options{.overrides = source.overrides, .variants = {variant}};
+  options.overrides.fault = InjectedFault{.name = request.requested_fault().name, .changes = {{variant, plan.changes}}};
+  Loaded loaded = load_scenario(source.file, source.text, options);
+  for (Scenario& scenario : loaded.scenarios) {
+    if (scenario.variant != variant) continue;
+    check_conditions(scenario, loaded.diagnostics);
+    if (!has_errors(loaded.diagnostics)) return std::move(scenario);
+  }
+  throw OutputError{plan_error_text(request, loaded.diagnostics)};
+}
+
 void PlanRunner::ignore_records_skipped_in(ReviewedRun cold_start) {
+  // judge() ignores all harms and failures that this run has, so only the skipped records stay in it.
   std::erase_if(cold_start.harms,
                 [](const ReviewedHarm& harm) { return harm.value.figure != Figure::missing_before_start; });
   cold_start.outcome.failures.clear();

@@ -1,12 +1,31 @@
-// Simulates one plan of a row, and judges the run by the goals of the design.
+// Loads and simulates one plan of a row, and judges the run by the goals of the design. A row is one design under one
+// fault. A plan (FaultPlan) has the changes of the scenario that inject the fault.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 
-#include "sim/advice/review/row_runner.hpp"
+#include "sim/advice/review/baseline.hpp"
 
 namespace kafkasim::sim {
+
+/// The row and the seed to run.
+struct RowRequest {
+  const ReviewSource& source;
+  const Design& design;
+  std::size_t fault = 0;  // in Design::faults
+  std::uint64_t seed = 1;
+  /// The search for a fix has proposed this design. If the design cannot run, the run is marked as not tested, and
+  /// nothing is thrown.
+  bool is_trial = false;
+
+  const ReviewFault& requested_fault() const { return design.faults[fault]; }
+};
+
+/// The design's scenario with the changes of the plan. Throws OutputError if that scenario has an error.
+Scenario load_plan(const RowRequest& request, const FaultPlan& plan);
 
 class PlanRunner {
  public:
@@ -15,7 +34,8 @@ class PlanRunner {
 
   const RowRequest& request() const { return request_; }
 
-  /// Later runs report only the harms that they add to this baseline, which must outlive the runner.
+  /// A design can harm records without a fault, as `baseline` shows. Later runs report only the harms that they add to
+  /// these usual harms. `baseline` must outlive the runner.
   void ignore_usual_harms(const Baseline& baseline) { baseline_ = &baseline; }
   /// `cold_start` is a run without the timeline. Later runs do not report the records that a group has skipped there
   /// because they were written before the group started.
@@ -33,8 +53,8 @@ class PlanRunner {
   std::optional<ReviewedRun> cold_start_;
 };
 
-/// Calls `simulate`. If an invariant breaks or a client does not start, the exception gets the command that repeats the
-/// run. The second case becomes an OutputError.
+/// Calls `simulate`. If an invariant breaks, the InvariantViolation is thrown again with the command that repeats the
+/// run. If a client does not start, the function throws an OutputError with the command that shows the cause.
 void with_replay_command(const RowRequest& request, const std::function<void()>& simulate);
 
 }  // namespace kafkasim::sim

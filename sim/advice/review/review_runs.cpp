@@ -7,6 +7,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/advice/review/fault_plan.hpp"
+#include "sim/advice/review/plan_runner.hpp"
 #include "sim/advice/review/row_runner.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
@@ -15,17 +16,17 @@
 namespace kafkasim::sim {
 namespace {
 
-DesignReview& reviewed_in(const WantedRun& wanted) { return wanted.review->designs[wanted.design]; }
+DesignReview& design_review_of(const WantedRun& wanted) { return wanted.review->designs[wanted.design]; }
 
-// The seeds form cycles of Design::cycle_length seeds. With cycles of 3, seed 5 has the index 1 in the cycle with the
-// number 1.
+// The seeds form cycles of Design::cycle_length seeds. With cycles of 3, the seeds 4, 5 and 6 form the cycle with the
+// number 1, and have the indices 0, 1 and 2.
 struct CyclePosition {
   std::uint64_t number = 0;
   std::size_t index = 0;
 };
 
 CyclePosition cycle_position_of(const WantedRun& wanted) {
-  const std::uint64_t length = reviewed_in(wanted).design.cycle_length;
+  const std::uint64_t length = design_review_of(wanted).design.cycle_length;
   const std::uint64_t earlier_seeds = wanted.id.seed - 1;
   return {.number = earlier_seeds / length, .index = static_cast<std::size_t>(earlier_seeds % length)};
 }
@@ -34,14 +35,14 @@ CyclePosition cycle_position_of(const WantedRun& wanted) {
 // cycle.
 std::span<Baseline> baselines_up_to(const WantedRun& wanted) {
   const CyclePosition position = cycle_position_of(wanted);
-  return std::span{reviewed_in(wanted).baselines.at(position.number)}.first(position.index + 1);
+  return std::span{design_review_of(wanted).baselines.at(position.number)}.first(position.index + 1);
 }
 
 Baseline& baseline_of_seed(const WantedRun& wanted) { return baselines_up_to(wanted).back(); }
 
 RowRequest request_of(const WantedRun& wanted) {
   return {.source = wanted.review->source,
-          .design = reviewed_in(wanted).design,
+          .design = design_review_of(wanted).design,
           .fault = wanted.id.fault,
           .seed = wanted.id.seed,
           .is_trial = wanted.review->is_trial};
@@ -49,14 +50,15 @@ RowRequest request_of(const WantedRun& wanted) {
 
 // Adds empty baselines for the run's cycle, so that parallel runs can store theirs without changing a container.
 void reserve_cycle(const WantedRun& wanted) {
-  DesignReview& reviewed = reviewed_in(wanted);
+  DesignReview& reviewed = design_review_of(wanted);
   reviewed.baselines[cycle_position_of(wanted).number].resize(static_cast<std::size_t>(reviewed.design.cycle_length));
 }
 
-// The target of a run depends on the earlier seeds of its cycle, so their baselines are needed too.
+// Runs the baselines that the wanted runs need and the review lacks. A run avoids the targets of the earlier seeds of
+// its cycle, so the baselines of those seeds are needed too.
 void run_baselines(const std::vector<WantedRun>& wanted, const JudgeHost& host) {
   std::vector<WantedRun> missing;
-  std::set<const Baseline*> planned;
+  std::set<const Baseline*> already_listed;
   for (const WantedRun& run : wanted) {
     reserve_cycle(run);
     const std::size_t last_index = cycle_position_of(run).index;
@@ -65,8 +67,8 @@ void run_baselines(const std::vector<WantedRun>& wanted, const JudgeHost& host) 
       const WantedRun without_fault{
           .review = run.review, .design = run.design, .id = {.fault = kRowWithoutFault, .seed = first_seed + index}};
       const Baseline& baseline = baseline_of_seed(without_fault);
-      if (baseline.run.outcome.is_finished || planned.contains(&baseline)) continue;
-      planned.insert(&baseline);
+      if (baseline.run.outcome.is_finished || already_listed.contains(&baseline)) continue;
+      already_listed.insert(&baseline);
       missing.push_back(without_fault);
     }
   }
@@ -124,7 +126,7 @@ void run_wanted(const std::vector<WantedRun>& wanted, const JudgeHost& host) {
   run_baselines(wanted, host);
   std::vector<WantedRun> missing;
   for (const WantedRun& run : wanted) {
-    DesignReview& reviewed = reviewed_in(run);
+    DesignReview& reviewed = design_review_of(run);
     if (reviewed.runs.contains(run.id)) continue;
     // The entry is added now, so that the parallel runs do not change the map.
     ReviewedRun& entry = reviewed.runs[run.id];
@@ -135,7 +137,7 @@ void run_wanted(const std::vector<WantedRun>& wanted, const JudgeHost& host) {
   }
   host.for_each(missing.size(), [&](std::size_t i) {
     const WantedRun& run = missing[i];
-    reviewed_in(run).runs.at(run.id) = run_with_fault(request_of(run), baselines_up_to(run), host);
+    design_review_of(run).runs.at(run.id) = run_with_fault(request_of(run), baselines_up_to(run), host);
   });
 }
 
@@ -146,7 +148,7 @@ Scenario scenario_of_run(const WantedRun& run) {
 }
 
 FaultPlan plan_of_run(const WantedRun& wanted) {
-  const DesignReview& reviewed = reviewed_in(wanted);
+  const DesignReview& reviewed = design_review_of(wanted);
   if (const auto run = reviewed.runs.find(wanted.id); run != reviewed.runs.end()) return run->second.plan;
   return plan_from_baselines(request_of(wanted), baselines_up_to(wanted));
 }

@@ -11,7 +11,7 @@
 
 namespace kafkasim::sim {
 
-/// Reads the designs, whose rows are all pending. Returns nothing if `diagnostics` gets an error. Throws OutputError if
+/// Reads the designs, and runs nothing yet. Returns nothing if `diagnostics` gets an error. Throws OutputError if
 /// the scenario has no traffic.
 std::optional<Review> prepare_review(ReviewSource source, Diagnostics& diagnostics);
 
@@ -31,7 +31,8 @@ void run_wanted(const std::vector<WantedRun>& wanted, const JudgeHost& host);
 /// The scenario of a finished run, with its fault and its seed.
 Scenario scenario_of_run(const WantedRun& run);
 
-/// The plan of a run whose baselines exist. If the fault runs several plans and keeps one, the run itself must exist.
+/// The plan of a run whose baselines exist. Some faults are tried with several plans, such as a member's crash at
+/// several steps of its work. The plan that is kept depends on the results, so such a run must itself exist.
 FaultPlan plan_of_run(const WantedRun& wanted);
 
 /// Runs the row of `only_fault` and the row without a fault. If `only_fault` is empty, all rows run. The default seeds

@@ -11,6 +11,7 @@
 namespace kafkasim::sim {
 namespace {
 
+// The run's worst value of the figure that the goal is about, such as its lost records. It is 0 without such a value.
 std::int64_t judged_amount(const ReviewGoal& goal, const ReviewedRun& run) {
   const FigureValue* value = judged_figure(goal, run.outcome.figures, run.harms);
   return value == nullptr ? 0 : value->amount;
@@ -30,7 +31,7 @@ std::vector<const ReviewedRun*> runs_by_judged_amount(const ReviewGoal& goal, co
 // The topics that the fault should affect, and that it has affected in none of the runs.
 std::set<std::string> unaffected_topics(const std::vector<ReviewedRun>& runs) {
   std::set<std::string> topics;
-  for (const ReviewedRun& run : runs) topics.insert_range(run.plan.topics);
+  for (const ReviewedRun& run : runs) topics.insert_range(run.plan.topics_to_affect);
   for (const ReviewedRun& run : runs)
     for (const std::string& topic : run.plan.affected_topics) topics.erase(topic);
   return topics;
@@ -46,6 +47,7 @@ ReviewRow row_from_runs(const std::map<RunId, ReviewedRun>& runs, std::size_t fa
     if (!run.plan.not_applicable.empty()) return {.not_applicable = run.plan.not_applicable};
     row.runs.push_back(run);
   }
+  // The number of seeds is `last_seed - first_seed + 1`.
   const bool has_all_seeds = row.runs.size() > last_seed - first_seed;
   if (!has_all_seeds) row.runs.clear();
   return row;
@@ -73,7 +75,8 @@ std::string ReviewRow::untested() const {
   const std::set<std::string> topics = unaffected_topics(runs);
   if (topics.empty()) return "";
   // Each seed has another target, so the advice is one more seed for each of these topics.
-  const std::size_t advised_seeds = std::max<std::size_t>(runs.back().outcome.seed, runs.size() + topics.size());
+  const std::uint64_t last_seed = runs.back().outcome.seed;
+  const std::size_t advised_seeds = std::max<std::size_t>(last_seed, runs.size() + topics.size());
   return fmt::format("no fault has affected {}; try --seeds {}", topics_phrase({std::from_range, topics}),
                      advised_seeds);
 }

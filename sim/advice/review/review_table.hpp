@@ -23,7 +23,7 @@ struct RunId {
   friend auto operator<=>(const RunId&, const RunId&) = default;
 };
 
-/// The first and the last seed.
+/// The first and the last seed, both included.
 using SeedRange = std::pair<std::uint64_t, std::uint64_t>;
 
 enum class RowVerdict : std::uint8_t {
@@ -53,8 +53,8 @@ struct DesignReview {
   Design design;
   std::vector<ReviewRow> rows{};        // one for each of design.faults
   std::map<RunId, ReviewedRun> runs{};  // all runs that were requested so far
-  /// The runs without a fault. The seeds form cycles of Design::cycle_length seeds, and the key is the cycle's number
-  /// from 0.
+  /// The runs without a fault. The seeds form cycles of Design::cycle_length seeds, and the key is the cycle's number.
+  /// With cycles of 3 seeds, the key 0 has the seeds 1 to 3, and the key 1 has the seeds 4 to 6.
   std::map<std::uint64_t, std::vector<Baseline>> baselines{};
 
   /// Makes the rows from the runs with these seeds. A row that lacks the run of a seed is pending.
@@ -71,7 +71,8 @@ struct DesignReview {
 struct Review {
   ReviewSource source;
   std::vector<DesignReview> designs{};
-  /// The search for a fix has proposed the design. If it cannot run, its rows are not tested, and nothing is thrown.
+  /// The search for a fix has proposed the design. If the design cannot run, its rows are not tested, and nothing is
+  /// thrown.
   bool is_trial = false;
 
   /// Combines the verdicts of the designs in the same order as DesignReview::verdict().

@@ -12,7 +12,8 @@ namespace {
 // The members are compared in this order, and the lower rank is the worse run. The amounts are therefore negated.
 struct ReviewedRunRank {
   std::size_t first_failed_goal = 0;
-  HarmKind harm_kind = HarmKind::repeated_work;  // repeated work ranks like no harm
+  // HarmKind lists the most serious kind first. Its last kind, repeated work, ranks like no harm.
+  HarmKind harm_kind = HarmKind::repeated_work;
   std::int64_t negated_harm_amount = 0;
   std::int64_t negated_recovery_time = 0;
 
@@ -54,7 +55,7 @@ bool is_worse_run(const ReviewedRun& run, const ReviewedRun& other) {
   const ReviewedRunRank rank = rank_of_reviewed_run(run);
   const ReviewedRunRank other_rank = rank_of_reviewed_run(other);
   if (rank != other_rank) return rank < other_rank;
-  return compare_figures(other.outcome.figures, run.outcome.figures).trend == Trend::worse;
+  return compare_figures(/*before=*/other.outcome.figures, /*after=*/run.outcome.figures).trend == Trend::worse;
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// One run of a review with its verdict.
+// One run of a review: the plan that injects its fault, and its result. A design is the reviewed variant of a scenario.
 #pragma once
 
 #include <cstddef>
@@ -25,13 +25,13 @@ struct FaultPlan {
   std::string assumption{};      // sentences about what the result depends on although the design does not specify it
 
   // The topics that the fault reaches:
-  std::set<std::string> topics{};           // the runs of the row must together affect these
-  std::set<std::string> affected_topics{};  // this run affects these
+  std::set<std::string> topics_to_affect{};  // the runs of the row must together affect these
+  std::set<std::string> affected_topics{};   // this run affects these
 };
 
 /// A warning about a condition of a goal.
 struct GoalWarning {
-  std::size_t goal = 0;
+  std::size_t goal = 0;  // in Design::goals
   RunWarning warning;
 };
 

@@ -1,11 +1,11 @@
 #include "sim/advice/review/step_crashes.hpp"
 
 #include <algorithm>
+#include <compare>
 #include <cstddef>
 #include <memory>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -46,7 +46,7 @@ bool has_goal_with_conditions(const RowRequest& request) {
 // Whether `run` has this harm, and the baseline does not.
 bool is_harm_shown(const RowRequest& request, const FigureValue& harm, const Baseline& baseline,
                    const ReviewedRun& run) {
-  // One client with repeated work is enough for the table. A condition of a goal may ask about a certain client.
+  // One client with repeated work is enough for the review's table, unless a goal's condition may name a client.
   const bool any_client_counts = row_of(harm.figure).harm == Harm::repeated_work && !has_goal_with_conditions(request);
   const auto amount_in = [&](const ReviewedRun& measured) {
     const std::vector<FigureValue>& figures = measured.outcome.figures;
@@ -55,19 +55,25 @@ bool is_harm_shown(const RowRequest& request, const FigureValue& harm, const Bas
   return amount_in(run) > 0 && amount_in(baseline.run) == 0;
 }
 
-// The earlier failed goal decides, then whether there is a harm, and then its kind. The amounts do not count.
-bool has_worse_harm(const ReviewedRun& candidate, const ReviewedRun& kept) {
-  const auto rank = [](const ReviewedRun& ranked) {
-    const ReviewedHarm* harm = worst_harm(ranked.harms);
-    const bool is_harmless = harm == nullptr;
-    return std::tuple{ranked.first_failed_goal(), is_harmless, is_harmless ? HarmKind{} : harm->kind};
-  };
-  return rank(candidate) < rank(kept);
+// The members are compared in order, and the lower rank is the more serious result. The amounts of harm do not count.
+struct StepResultRank {
+  std::size_t first_failed_goal = 0;
+  bool is_harmless = false;
+  HarmKind harm_kind{};  // HarmKind lists the most serious kind first
+
+  friend auto operator<=>(const StepResultRank&, const StepResultRank&) = default;
+};
+
+StepResultRank rank_of_step_result(const ReviewedRun& run) {
+  const ReviewedHarm* harm = worst_harm(run.harms);
+  if (harm == nullptr) return {.first_failed_goal = run.first_failed_goal(), .is_harmless = true};
+  return {.first_failed_goal = run.first_failed_goal(), .harm_kind = harm->kind};
 }
 
-// Returns the worse run. It also gets the harms of the other run, and the failed goals that only the other run has.
+// Returns the run with the more serious result, or `kept` if the ranks are equal. The returned run also gets the harms
+// of the other run, and the failed goals that only the other run has.
 ReviewedRun merge_into_worse_run(ReviewedRun kept, ReviewedRun other) {
-  if (has_worse_harm(other, kept)) std::swap(kept, other);
+  if (rank_of_step_result(other) < rank_of_step_result(kept)) std::swap(kept, other);
   kept.harms.append_range(other.harms);
   kept.note_untested(other.plan.untested);
   for (FailedCondition& failure : other.outcome.failures) {

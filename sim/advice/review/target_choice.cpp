@@ -1,5 +1,6 @@
-// The chooser first checks that the design can have the fault. It then adds the targets that ReviewFault::meets asks
-// for, each with the values of its placeholders.
+// The chooser first checks that the design can have the fault. It then adds the targets of the kind that
+// ReviewFault::meets names, each with the values of its placeholders. An "instance" is one member of a group, or one
+// instance of a producer.
 #include "sim/advice/review/target_choice.hpp"
 
 #include <algorithm>
@@ -51,7 +52,7 @@ class TargetChooser {
   /// The instance with the lowest rank is picked. The members are compared in order, and false is lower than true.
   struct InstanceRank {
     bool was_application_picked = false;
-    std::size_t picks = 0;
+    std::size_t picks = 0;             // how many earlier runs have picked the instance
     std::int64_t negated_records = 0;  // so that the busiest instance comes first
 
     auto operator<=>(const InstanceRank&) const = default;
@@ -89,7 +90,7 @@ class TargetChooser {
     const std::optional<ChosenLeader> leader = choose_fault_leader(design_, fault_, cycle_);
     if (!leader) return note_untested("no leader got a record");
     chosen_.plan.affected_topics = leader->affected_topics;
-    if (fault_.may_miss_topics) chosen_.plan.topics = topics_to_affect();
+    if (fault_.may_miss_topics) chosen_.plan.topics_to_affect = topics_to_affect();
 
     const ObservedWork& partition = *leader->partition;
     // A scenario can name a partition of an internal topic only if it declares that topic.
@@ -121,7 +122,8 @@ class TargetChooser {
   }
 
   // Picks a member of the group `client`, or an instance of the producer `client`. The pick depends on those of the
-  // earlier runs of the cycle, so the function repeats them. Returns null if no instance has a record in this run.
+  // earlier runs of the cycle, so the function repeats those picks. Returns null if no instance has a record in
+  // this run.
   const ObservedWork* pick_instance(InstanceList instances, const std::string& client) const {
     std::multiset<std::string> picked_instances;
     std::set<int> picked_applications;
@@ -147,7 +149,7 @@ class TargetChooser {
     return best_in(this_run_);
   }
 
-  void add_target(const ObservedWork& instance, std::map<std::string, Node> placeholders) {
+  void add_instance_target(const ObservedWork& instance, std::map<std::string, Node> placeholders) {
     const std::optional<Instant> begin = fault_begin_for(design_, fault_, instance, this_run_);
     INVARIANT(begin.has_value(), "a chosen target has a record");
     chosen_.targets.push_back({.begin = *begin, .placeholders = std::move(placeholders), .work = &instance});
@@ -164,10 +166,10 @@ class TargetChooser {
     if (fault_.has_need(Need::process) && usual_time == Duration{})
       return note_untested(group + " has no processing time; set its key process");
     const Duration stalled_time = std::max<Duration>(kLeastStalledTime, usual_time * kStalledFactor);
-    add_target(*member, {{"$group", scalar_node(group)},
-                         {"$member", scalar_node(member->name)},
-                         {"$slow_process", seconds_node(usual_time * kSlowFactor)},
-                         {"$stalled_process", seconds_node(stalled_time)}});
+    add_instance_target(*member, {{"$group", scalar_node(group)},
+                                  {"$member", scalar_node(member->name)},
+                                  {"$slow_process", seconds_node(usual_time * kSlowFactor)},
+                                  {"$stalled_process", seconds_node(stalled_time)}});
     add_members_of_other_applications(*member);
   }
 
@@ -219,7 +221,8 @@ class TargetChooser {
       if (interval_while_sending >= kMaxIntervalToDouble)
         return note_untested(name + " sends too rarely for this fault");
     }
-    add_target(*instance, {{"$producer", scalar_node(name)}, {"$double_rate", scalar_node(doubled_rate(producer))}});
+    add_instance_target(*instance,
+                        {{"$producer", scalar_node(name)}, {"$double_rate", scalar_node(doubled_rate(producer))}});
   }
 
   const Design& design_;

@@ -22,16 +22,17 @@ struct FaultTarget {
 };
 
 struct FaultTargets {
-  /// One leader, or one member of each group, or one instance of each producer. If it is empty, `plan` has the reason.
+  /// One leader, or one member of each group, or one instance of each producer. If there is none, `plan` says why.
   std::vector<FaultTarget> targets{};
-  /// The reasons, the assumption and the topics of the run's plan. Its changes and its timeline are still empty.
+  /// The run's plan with only its notes for the report and its topics. Its changes and its timeline are still empty.
   FaultPlan plan{};
   /// The members of a group can run different applications. This list has one member for each application other than
   /// that of the group's target.
   std::vector<FaultTarget> other_members{};
 };
 
-/// `cycle` has the baselines from the first seed of the cycle to the seed of this run.
+/// `cycle` has the baselines from the first seed of the cycle to the seed of this run. The function needs the earlier
+/// baselines to repeat the choices of the earlier runs, and so to know which targets are taken.
 FaultTargets choose_fault_targets(const Design& design, const ReviewFault& fault, std::span<const Baseline> cycle);
 
 }  // namespace kafkasim::sim

@@ -38,7 +38,8 @@ std::int64_t amount_added_by_fault(const FigureValue& harm, const ReviewedRun& u
   return added;
 }
 
-// A metric without a figure, or without a usual amount, allows no comparison. Such a metric counts as raised.
+// A metric of a condition is compared through the figure that measures the same amount. A metric without such a figure,
+// or whose figure is 0 in the usual run, allows no comparison and counts as raised.
 bool may_be_raised_by_fault(const Expression& metric, const ReviewedRun& usual, double record_ratio,
                             const ReviewedRun& run) {
   const FigureRow* row = figure_of_metric(metric.text);

@@ -80,10 +80,9 @@ void WorkObserver::sample_waiting_records(const World& world) {
   }
 }
 
-// Counts the records, and adds a moment for them unless the previous moment is close.
-void WorkObserver::add_records(ObservedWork& work, Instant at, std::int64_t records) const {
+// Adds a moment just after `at`, unless the previous moment is close or the steady traffic has ended.
+void WorkObserver::add_moment(ObservedWork& work, Instant at) const {
   constexpr Duration kLeastMomentDistance = 50ms;
-  work.records += records;
   // A fault at the same nanosecond could come before the event, so the moment is the next whole microsecond.
   const Instant moment = kStart + ((at - kStart) / 1us + 1) * 1us;
   const bool is_close_to_previous = !work.moments.empty() && moment < work.moments.back() + kLeastMomentDistance;
@@ -111,7 +110,8 @@ void WorkObserver::note_append(const World& world, HostIndex broker, const LogAp
             .leader_rack = host.rack};
     for (const BrokerId replica : partition->replicas) work.replicas.insert(view.broker_host(replica)->name);
   }
-  add_records(work, view.now(), appended.to.value() - appended.from.value());
+  work.records += appended.to.value() - appended.from.value();
+  add_moment(work, view.now());
 }
 
 void WorkObserver::note_sent_batch(const World& world, HostIndex producer) {
@@ -119,7 +119,8 @@ void WorkObserver::note_sent_batch(const World& world, HostIndex producer) {
   const std::string& name = view.host(producer).name;
   ObservedWork& work = producers_[producer];
   if (work.name.empty()) work = {.name = name, .owner = without_instance(name)};
-  add_records(work, view.now(), 1);
+  ++work.records;  // a producer's work is counted in batches
+  add_moment(work, view.now());
 }
 
 void WorkObserver::poll_returned(const World& world, HostIndex who, const PollReturned& returned) {
@@ -135,11 +136,12 @@ void WorkObserver::poll_returned(const World& world, HostIndex who, const PollRe
   }
   std::int64_t records = 0;
   for (const PolledRecords& range : returned.records) records += range.count;
+  work.records += records;
   const int threads = std::max(1, driver->member.workers.threads);
   const std::int64_t records_per_thread = std::max<std::int64_t>(1, records / threads);
   const Duration time_to_process = work.mean_processing_time * records_per_thread;
   // The moment is after three quarters of the processing. A commit that precedes the processing is complete by then.
-  add_records(work, view.now() + time_to_process * 3 / 4, records);
+  add_moment(work, view.now() + time_to_process * 3 / 4);
 }
 
 ObservedRun WorkObserver::take() {

@@ -16,9 +16,13 @@ namespace kafkasim::sim {
 
 /// The work of one partition, member or producer.
 struct ObservedWork {
-  std::string name;          // "orders-3", "billing/2" or "checkout"
-  std::string owner;         // the topic, the group or the producer
-  std::int64_t records = 0;  // a producer counts its batches instead
+  std::string name;   // "orders-3", "billing/2" or "checkout"
+  std::string owner;  // the topic, the group or the producer
+  /// How busy the target is, in a unit that depends on its kind:
+  ///   - a partition: the records that its leader has appended,
+  ///   - a member: the records that poll() has returned,
+  ///   - a producer: the batches that it has sent, whatever their number of records.
+  std::int64_t records = 0;
   /// The times at which the leader has just appended a record, the member processes one, or the producer has just sent
   /// one. They are in ascending order.
   std::vector<Instant> moments{};
@@ -80,7 +84,7 @@ class WorkObserver final : public EventObserver {
   void sample_waiting_records(const World& world);
   void note_append(const World& world, HostIndex broker, const LogAppended& appended);
   void note_sent_batch(const World& world, HostIndex producer);
-  void add_records(ObservedWork& work, Instant at, std::int64_t records) const;
+  void add_moment(ObservedWork& work, Instant at) const;
 
   Instant begin_, end_, next_sample_;
   std::map<TopicPartition, ObservedWork> partitions_;

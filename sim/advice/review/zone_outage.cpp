@@ -37,7 +37,7 @@ std::string placement_text(const ClusterSpec& cluster, std::size_t failed, std::
       kind, failed, voters, loses_majority(failed, voters) ? "loses" : "keeps");
 }
 
-// It is 1 for a topic that the scenario does not declare.
+// The result is 1 for a topic that the scenario does not declare.
 std::size_t min_insync_replicas_of_topic(const Scenario& scenario, const std::string& name) {
   for (const TopicSpec& topic : scenario.topics)
     if (topic.name == name) return static_cast<std::size_t>(topic.config.min_insync_replicas);
@@ -47,7 +47,9 @@ std::size_t min_insync_replicas_of_topic(const Scenario& scenario, const std::st
 bool quorum_survives_each_zone(const ClusterSpec& cluster) {
   const auto voters = static_cast<std::size_t>(cluster.zookeeper > 0 ? cluster.zookeeper : cluster.controllers);
   std::map<std::string, std::size_t> voters_in_zone;
-  for (const auto& [node, rack] : cluster.combined ? cluster.racks : cluster.controller_racks)
+  // In combined mode, the voters are brokers, and have the racks of those brokers.
+  const auto& rack_of_node = cluster.combined ? cluster.racks : cluster.controller_racks;
+  for (const auto& [node, rack] : rack_of_node)
     if (cluster.is_voter(node)) ++voters_in_zone[rack];
   // Voters without racks are taken to be spread evenly.
   if (voters_in_zone.empty())
