@@ -25,10 +25,12 @@ Duration longest_retries(const Design& design) {
 }
 
 Instant earliest_fault_begin(const Design& design) {
-  constexpr Duration kEarliestBegin = 5s, kEarliestPause = 1s;
+  constexpr Duration kEarliestBegin = 5s;
+  constexpr Duration kEarliestPause = 1s;  // no group is paused before this time
   int greatest_depth = 0;
   for (const auto& [group, depth] : design.writers.of_groups) greatest_depth = std::max(greatest_depth, depth);
-  // A fault with a backlog pauses the deepest group first, and the run needs room for that before the begin.
+  // A fault with a backlog pauses the writing groups before its begin, each one kWriterBacklog earlier than the group
+  // that writes its input. With two such groups in a chain, the first pause is 4 s before the begin.
   const Duration time_for_backlogs = kWriterBacklog * greatest_depth + kEarliestPause;
   // As in a running system, the retry topics must have their usual records when a fault begins.
   const Duration time_for_retries = std::min(longest_retries(design), kMaxWaitForRecords);
@@ -37,7 +39,8 @@ Instant earliest_fault_begin(const Design& design) {
 
 // The time from Design::begin to Design::end.
 Duration steady_traffic_length(const SteadyTraffic& traffic) {
-  // This length covers the latest begin in a cycle, and the latest record that a standard fault must meet after it.
+  // The runs of a cycle begin their faults at different times, and a standard fault can need a record at its target
+  // some time after its begin. This length covers the latest of these times.
   constexpr Duration kSteadyLength = 30s;
   // The slowest producer must send several times, so that the growth of a backlog is visible.
   constexpr int kSendsOfSlowestProducer = 4;
@@ -51,7 +54,7 @@ Duration steady_traffic_length(const SteadyTraffic& traffic) {
 std::vector<Change> changes_for_steady_run(const Design& design) {
   std::vector<Change> changes;
   for (const char* key : {"timeline", "expect", "show", "ask", "about", "plots", "challenge", "exercise"})
-    changes.push_back(Change::removal({{}, key}));
+    changes.push_back(Change::removal(KeyPath{{}, key}));
   changes.push_back(Change::of_scenario("start", "running"));
   changes.append_range(design.traffic.changes);
   // After the traffic ends, the last failed records need time to pass the retry topics.

@@ -24,8 +24,8 @@ bool is_section_about_records(TableSection section) {
   return section == TableSection::scenario || section == TableSection::durability || section == TableSection::order;
 }
 
-// A metric with a figure is classified by the figure's section of the table. Any other metric is classified by the
-// first symptom that a high value indicates.
+// A figure is a row in the summary of a run. A metric that measures a figure is classified by the section of that row.
+// Any other metric is classified by the first symptom that a high value indicates.
 bool counts_records(const Expression& metric) {
   if (metric.kind != Expression::Kind::name) return false;
   const std::vector<const Name*> definitions = find_names(metric.text);

@@ -11,16 +11,22 @@
 namespace kafkasim::sim {
 namespace {
 
-// Whether the application repairs the harm by sending the records again. A member does so when it processes the input
-// again, and a producer with `on.failure: resend` does so at once. If such a record stays missing, a figure of the
-// consuming group or of the pipeline shows that.
-bool is_sent_again(const Scenario& scenario, const FigureValue& harm) {
-  if (is_output_of_members(scenario, harm)) return harm_kind(harm.figure) == HarmKind::missing;
-  return harm.figure == Figure::failed && std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
-           return producer.on_failure == OnSendFailure::resend && without_instance(producer.name) == harm.client;
-         });
+// Whether the client is a producer with `on.failure: resend`.
+bool resends_failed_records(const Scenario& scenario, const std::string& client) {
+  return std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
+    return producer.on_failure == OnSendFailure::resend && without_instance(producer.name) == client;
+  });
 }
 
+// Whether the application repairs the harm by sending the records again. If such a record stays missing, a figure of
+// the consuming group or of the pipeline shows that.
+bool is_sent_again(const Scenario& scenario, const FigureValue& harm) {
+  // A member sends its output again when it processes the input again.
+  if (is_output_of_members(scenario, harm)) return harm_kind(harm.figure) == HarmKind::missing;
+  return harm.figure == Figure::failed && resends_failed_records(scenario, harm.client);
+}
+
+// Whether the client is a producer that aborts a share of its transactions on purpose.
 bool aborts_by_choice(const Scenario& scenario, const std::string& client) {
   return std::ranges::any_of(scenario.producers, [&](const ProducerSpec& producer) {
     return producer.transaction && producer.transaction->aborted.numerator > 0 &&
@@ -41,8 +47,9 @@ bool group_has_retry_topics(const Scenario& scenario, const std::string& name) {
   return false;
 }
 
-// The records that are out of key order only between topics, where Kafka guarantees no order. A group with retry topics
-// has no such records, because a retried record had an order in its original topic.
+// The records that are out of key order only between topics. They are no harm, because Kafka guarantees no order there.
+// In a group with retry topics, all reordered records count as a harm, because a retried record had an order in its
+// original topic.
 std::int64_t unordered_by_design(const Scenario& scenario, std::span<const FigureValue> figures,
                                  const std::string& client) {
   if (group_has_retry_topics(scenario, client)) return 0;
@@ -58,19 +65,40 @@ std::int64_t intended_amount(const Scenario& scenario, const FaultRun& run, cons
   return 0;
 }
 
-// The topics to which the harm's client has written the duplicates.
-std::set<std::string> topics_with_duplicates(const Scenario& scenario, const FigureValue& harm) {
+// The topics of all producers that belong to the client. The producers of a group write its retries and dead letters.
+std::set<std::string> topics_of_client_producers(const Scenario& scenario, const std::string& client) {
   std::set<std::string> topics;
   for (const ProducerSpec& producer : scenario.producers)
-    if (without_instance(producer.name) == harm.client) topics.insert_range(producer.topics);
-  for (const GroupSpec& group : scenario.consumers)
-    for (const MemberSpec& member : group.members) {
-      // Figure::twice counts the duplicates in the output topic of a pipeline.
-      if (member.pipeline.name == harm.client && harm.figure == Figure::twice) topics = {member.pipeline.to};
-      // No group of the design processes dead letters, so their topic counts only if the client has no other one.
-      if (group.name == harm.client && topics.size() > 1) topics.erase(member.failure.dead_letter);
-    }
+    if (without_instance(producer.name) == client) topics.insert_range(producer.topics);
   return topics;
+}
+
+// Returns null if no pipeline has this name.
+const PipelineSpec* pipeline_with_name(const Scenario& scenario, const std::string& name) {
+  for (const GroupSpec& group : scenario.consumers)
+    for (const MemberSpec& member : group.members)
+      if (member.pipeline.name == name) return &member.pipeline;
+  return nullptr;
+}
+
+// The group does not process its dead letters, so their topic counts only if the group writes to no other topic.
+std::set<std::string> group_topics_with_duplicates(const Scenario& scenario, const GroupSpec& group) {
+  std::set<std::string> topics = topics_of_client_producers(scenario, group.name);
+  for (const MemberSpec& member : group.members)
+    if (topics.size() > 1) topics.erase(member.failure.dead_letter);
+  return topics;
+}
+
+// The topics to which the harm's client has written the duplicates. The client is a pipeline, a group or a producer.
+std::set<std::string> topics_with_duplicates(const Scenario& scenario, const FigureValue& harm) {
+  // Figure::twice counts the duplicates only in the output topic of a pipeline, and not in its changelog.
+  const PipelineSpec* pipeline = pipeline_with_name(scenario, harm.client);
+  if (pipeline != nullptr && harm.figure == Figure::twice) return {pipeline->to};
+
+  const auto group = std::ranges::find(scenario.consumers, harm.client, &GroupSpec::name);
+  if (group != scenario.consumers.end()) return group_topics_with_duplicates(scenario, *group);
+
+  return topics_of_client_producers(scenario, harm.client);
 }
 
 // Whether the harm is about duplicates that every consuming group skips.
@@ -79,6 +107,13 @@ bool is_skipped_by_readers(const Scenario& scenario, const FigureValue& harm) {
   const std::set<std::string> topics = topics_with_duplicates(scenario, harm);
   return !topics.empty() &&
          std::ranges::all_of(topics, [&](const std::string& topic) { return is_deduplicated(scenario, topic); });
+}
+
+// Wrong data is classified by the symptom that `why` explains for the figure.
+HarmKind kind_of_wrong_data(const FigureRow& row) {
+  if (row.why == SymptomKind::skipped) return HarmKind::missing;  // such as a count in a state store that is too low
+  if (row.why == SymptomKind::reordered) return HarmKind::order;
+  return HarmKind::duplicates;  // extra copies, and records of aborted transactions
 }
 
 }  // namespace
@@ -109,12 +144,19 @@ std::vector<ReviewedHarm> harms_to_records(const Scenario& scenario, const Fault
 
 HarmKind harm_kind(Figure figure) {
   const FigureRow& row = row_of(figure);
-  if (row.harm == Harm::repeated_work) return HarmKind::repeated_work;
-  if (row.harm != Harm::wrong_data) return HarmKind::missing;
-  // Wrong data is classified by its symptom. For example, a count that is too low has skipped records.
-  if (row.why == SymptomKind::skipped) return HarmKind::missing;
-  if (row.why == SymptomKind::reordered) return HarmKind::order;
-  return HarmKind::duplicates;
+  switch (row.harm) {
+    case Harm::records_missing:
+    case Harm::none:  // the figures that divide a group's missing records by reason, such as Figure::missing_lost
+      return HarmKind::missing;
+    case Harm::wrong_data:
+      return kind_of_wrong_data(row);
+    case Harm::repeated_work:
+      return HarmKind::repeated_work;
+    case Harm::wait:
+    case Harm::risk:
+      break;  // these figures are no harm to records, so no caller passes them
+  }
+  return HarmKind::missing;
 }
 
 const ReviewedHarm* worst_harm(std::span<const ReviewedHarm> harms, std::optional<HarmKind> of_kind) {
@@ -128,20 +170,6 @@ const ReviewedHarm* worst_harm(std::span<const ReviewedHarm> harms, std::optiona
     if (worst == nullptr || rank(harm) < rank(*worst)) worst = &harm;
   }
   return worst;
-}
-
-std::int64_t amount_of(std::span<const FigureValue> figures, Figure figure, std::string_view client) {
-  std::int64_t sum = 0;
-  for (const FigureValue& value : figures)
-    if (value.figure == figure && (client.empty() || value.client == client)) sum += value.amount;
-  return sum;
-}
-
-const FigureValue* highest_value(std::span<const FigureValue> figures, Figure figure) {
-  const FigureValue* highest = nullptr;
-  for (const FigureValue& value : figures)
-    if (value.figure == figure && (highest == nullptr || value.amount > highest->amount)) highest = &value;
-  return highest;
 }
 
 }  // namespace kafkasim::sim

@@ -1,5 +1,5 @@
-// Selects the figures of a run that a review shows and judges. A figure is a harm to records if the table of figures
-// gives it a word for the cells of a review (FigureRow::word), such as "lost".
+// Selects the figures of a run that a review shows and judges. A figure is a number that describes a run. It is a harm
+// to records if it has a word for the cells of a review (FigureRow::word), such as "lost".
 #pragma once
 
 #include <cstdint>
@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/advice/judge/fault_run.hpp"
+#include "sim/advice/review/design/figure_values.hpp"
 #include "sim/run/figures/figure.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -32,7 +33,7 @@ bool is_output_of_members(const Scenario& scenario, const FigureValue& value);
 
 /// The harms of a run whose amount is above 0. These records do not count:
 ///   - records that the application sends again,
-///   - records that are out of key order only between different topics,
+///   - records that are out of key order only between different topics, unless the group has retry topics,
 ///   - records that failed because the application chose to abort their transaction.
 std::vector<ReviewedHarm> harms_to_records(const Scenario& scenario, const FaultRun& run);
 
@@ -42,11 +43,5 @@ HarmKind harm_kind(Figure figure);
 /// The worst harm, among those of `of_kind` if it is given, or null. A harm that is not accepted is worse than an
 /// accepted one. After that the kind decides, and then the amount.
 const ReviewedHarm* worst_harm(std::span<const ReviewedHarm> harms, std::optional<HarmKind> of_kind = std::nullopt);
-
-/// The highest value of a figure among the clients, or null.
-const FigureValue* highest_value(std::span<const FigureValue> figures, Figure figure);
-
-/// The sum of a figure for one client, or for all clients if `client` is empty.
-std::int64_t amount_of(std::span<const FigureValue> figures, Figure figure, std::string_view client = {});
 
 }  // namespace kafkasim::sim

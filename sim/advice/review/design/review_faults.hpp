@@ -25,7 +25,7 @@ struct ReviewFault {
     own_timeline,  // the scenario's run as the user wrote it
   };
 
-  /// The kind of target. The review times a fault so that its target has a record, which the fault then "meets".
+  /// The kind of target. The review times a fault so that a record is at the target when the fault occurs.
   enum class Subject : std::uint8_t {
     leader,    // the leader of one partition
     rack,      // the rack of such a leader
@@ -33,7 +33,7 @@ struct ReviewFault {
     producer,  // one instance of each producer
   };
 
-  /// A condition under which a fault applies.
+  /// A requirement that the design must meet for the fault to apply.
   enum class Need : std::uint8_t {
     brokers,   // the cluster has two or more brokers
     quorum,    // the cluster has two or more controllers, or ZooKeeper
@@ -53,7 +53,7 @@ struct ReviewFault {
   std::string short_label;  // the label under that heading, such as "crashes for 30 s"
 
   // The target and the time:
-  Subject meets = Subject::leader;
+  Subject meets = Subject::leader;  // the kind of target
   std::vector<Need> needs{};
   Duration after{};  // the target must have its record this long after the begin of the fault
   /// If it is set, the groups that write to a topic are paused from shortly before the begin until this long after the
@@ -64,7 +64,7 @@ struct ReviewFault {
   /// A list of timeline entries. In a standard fault, `at` counts from the begin of the fault, and placeholders such as
   /// "$leader" stand for the target.
   Node timeline{};
-  bool tries_each_step = false;  // the crash is also tried at each step of the member's work
+  bool tries_each_step = false;  // further runs crash the member at each step of its work on a record
   bool may_miss_topics = false;  // the target is one broker or one zone, so a run may leave a topic unaffected
   bool is_double = false;        // the row has two faults at once, so only its harm to records is judged
 

@@ -172,8 +172,7 @@ std::vector<ReviewGoal> review_goals(const Node* own, std::span<const ReviewFaul
 
 const FigureValue* judged_figure(const ReviewGoal& goal, std::span<const FigureValue> figures,
                                  std::span<const ReviewedHarm> harms) {
-  using enum ReviewGoal::Kind;
-  if (goal.kind == missing || goal.kind == duplicates || goal.kind == order) {
+  if (goal.is_default_about_records()) {
     const ReviewedHarm* worst = worst_harm(harms, goal.harm());
     return worst == nullptr ? nullptr : &worst->value;
   }

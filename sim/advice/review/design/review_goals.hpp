@@ -31,8 +31,8 @@ struct ReviewGoal {
   };
   struct Item {
     GoalCondition condition;
-    std::string
-        fault;  // the name of the only fault under which the condition is checked; empty if it has no such limit
+    /// The name of the only fault under which the condition is checked. It is empty if the user has named no fault.
+    std::string fault;
   };
 
   Kind kind = Kind::conditions;
@@ -45,6 +45,10 @@ struct ReviewGoal {
   /// The conditions that are checked under this fault, as items of `expect`.
   std::vector<Node> conditions_under(const ReviewFault& fault) const;
   bool applies_to(const ReviewFault& fault) const;
+  /// Whether this is one of the default goals that rule out a harm to records. A goal that replaces one of them is not.
+  bool is_default_about_records() const {
+    return kind == Kind::missing || kind == Kind::duplicates || kind == Kind::order;
+  }
   /// Whether this is the default goal `recovery`, or the goal that replaces it.
   bool is_about_recovery() const { return name == "recovery"; }
   /// The harm that the default goal with this name rules out. A goal that replaces a default goal has the same harm.

@@ -1,7 +1,8 @@
 // The traffic of a review differs from that of the scenario in these ways:
 // - Producers and members lose the keys that end them, and an `on_off` rate with long active phases loses its pauses.
-// - A rate with steps becomes the constant rate that the producer has at the highest lasting load.
-// - The shorter peaks of such a rate become timeline entries, which the row `burst` of the review replays.
+// - A rate with steps becomes constant. The producer keeps the rate that it has at the highest lasting load, which is
+//   the highest load that lasts for kLeastPeakLength (5 min).
+// - The shorter peaks of such a rate, the bursts, become timeline entries. The row `burst` of the review replays them.
 #include "sim/advice/review/design/steady_traffic.hpp"
 
 #include <algorithm>
@@ -14,6 +15,7 @@
 #include <fmt/format.h>
 
 #include "sim/advice/review/design/peak_load.hpp"
+#include "sim/advice/review/design/producer_rates.hpp"
 #include "sim/advice/review/design/record_flow.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
@@ -22,56 +24,8 @@
 namespace kafkasim::sim {
 namespace {
 
-struct RateUnit {
-  const char* suffix;
-  double seconds;
-};
-constexpr RateUnit kRateUnits[] = {{"/s", 1}, {"/min", 60}, {"/h", 3600}};
-constexpr double kLowestStepRate = 0.001;  // per second; a scenario does not accept a rate of 0
-
 double fractional_seconds(Duration time) { return std::chrono::duration<double>{time}.count(); }
 Duration rounded_to_millis(double seconds) { return std::llround(seconds * 1000) * 1ms; }
-
-// Rounds to three significant digits, but keeps all digits before the point and at most three after it.
-double with_three_significant_digits(double rate) {
-  if (rate >= 100) return std::round(rate);
-  if (rate >= 10) return std::round(rate * 10) / 10;
-  if (rate >= 1) return std::round(rate * 100) / 100;
-  return std::round(rate * 1000) / 1000;
-}
-
-// Omits trailing zeros: "12", "12.5", "0.125".
-std::string with_up_to_three_decimals(double number) {
-  std::string text = fmt::format("{:.3f}", number);
-  text.erase(text.find_last_not_of('0') + 1);
-  if (text.ends_with('.')) text.pop_back();
-  return text;
-}
-
-// For example, 0.2083 per second is "12.5/min".
-std::string rate_in_unit(double per_second, RateUnit unit) {
-  const double rate = std::max(per_second, kLowestStepRate) * unit.seconds;
-  return with_up_to_three_decimals(with_three_significant_digits(rate)) + unit.suffix;
-}
-
-// A whole or high rate is written per second. Any other rate is written per hour, so that rounding changes it little.
-std::string whole_number_rate(double per_second) {
-  constexpr double kLeastHighRate = 100;
-  constexpr double kSecondsPerHour = 3600;
-  if (per_second == std::floor(per_second) || per_second >= kLeastHighRate)
-    return std::to_string(std::llround(per_second)) + "/s";
-  return std::to_string(std::max(1LL, std::llround(per_second * kSecondsPerHour))) + "/h";
-}
-
-// The first unit that the user has written in these steps, or "/s". `steps` may be null.
-RateUnit unit_of_steps(const Node* steps) {
-  constexpr RateUnit kPerSecond = kRateUnits[0];
-  if (steps == nullptr) return kPerSecond;
-  for (const Node& step : steps->items)
-    for (const RateUnit unit : kRateUnits)
-      if (const Node* rate = step.find("rate"); rate != nullptr && rate->text.ends_with(unit.suffix)) return unit;
-  return kPerSecond;
-}
 
 LoadProfile profile_of(const ProducerSpec& producer) {
   constexpr Duration kLengthOfEndlessStep = 24h;
@@ -116,7 +70,7 @@ Node step_as_rate(const LoadStep& step, RateUnit unit) {
   return steps;
 }
 
-// What the steps of one producer become.
+// The lasting rate and the bursts that replace the steps of one producer.
 struct ProducerPeak {
   double lasting_rate = 0;            // per second
   std::vector<LoadProfile> bursts{};  // the producer's load during each burst
@@ -145,6 +99,7 @@ std::vector<ProducerPeak> peaks_of_producers(const Scenario& scenario, const std
   return peaks;
 }
 
+// Collects the changes, the assumptions and the bursts of a SteadyTraffic. An object can write the traffic only once.
 class TrafficWriter {
  public:
   TrafficWriter(const Scenario& scenario, const Node& tree) : scenario_{scenario}, tree_{tree} {
@@ -152,7 +107,7 @@ class TrafficWriter {
     traffic_.bursts.kind = Node::Kind::list;
   }
 
-  SteadyTraffic take() {
+  SteadyTraffic write() {
     for (const std::vector<std::size_t>& connected : connected_producers(scenario_)) {
       std::vector<ProducerSpec*> with_steps;
       for (const std::size_t index : connected) {
@@ -262,32 +217,7 @@ class TrafficWriter {
 }  // namespace
 
 SteadyTraffic steady_traffic(const Scenario& scenario, const Node& tree) {
-  return TrafficWriter{scenario, tree}.take();
-}
-
-bool is_fixed_rate(const RateSpec& rate) {
-  using enum RateSpec::Kind;
-  return rate.kind == even || rate.kind == poisson || rate.kind == on_off;
-}
-
-Duration send_interval(const ProducerSpec& producer) {
-  constexpr double kMostSeconds = 1e6;  // the bound prevents an overflow
-  constexpr double kNanosPerSecond = 1e9;
-  if (!is_fixed_rate(producer.rate)) return {};
-  const Ratio rate = producer.rate.per_second;
-  const double seconds = static_cast<double>(producer.burst * rate.denominator) / static_cast<double>(rate.numerator);
-  return Duration{std::llround(std::min(seconds, kMostSeconds) * kNanosPerSecond)} + producer.rate.off;
-}
-
-std::string scenario_rate_text(const RateSpec& rate, std::int64_t factor) {
-  using enum RateSpec::Kind;
-  if (!is_fixed_rate(rate)) return "";
-  const Ratio ratio = rate.per_second;
-  const double per_second = static_cast<double>(ratio.numerator * factor) / static_cast<double>(ratio.denominator);
-  const std::string number = whole_number_rate(per_second);
-  if (rate.kind == on_off)
-    return fmt::format("on_off({}, {}, {})", number, seconds_node(rate.on).text, seconds_node(rate.off).text);
-  return rate.kind == poisson ? "poisson(" + number + ")" : number;
+  return TrafficWriter{scenario, tree}.write();
 }
 
 }  // namespace kafkasim::sim

@@ -1,3 +1,9 @@
+// The choice repeats the failed run with each candidate. It takes the result of the first step that brings progress:
+// 1. Try the candidates for the most likely cause. The best one must reduce the number of violations.
+// 2. Try the other candidates. A smaller amount is enough from here on. It can be chance, so step 1 does not accept it.
+// 3. If the search has given up this goal once before, try all these candidates together.
+// 4. Try the candidates that weaken a guarantee.
+// For example, a run in which two producers lose 30 and 20 records has 2 violations and the amount 50.
 #include "sim/advice/review/fix/change_choice.hpp"
 
 #include <algorithm>
@@ -28,8 +34,6 @@ std::optional<ChangeList> ChangeChoice::next_design(const ChangeList& present, c
 
 Proposal ChangeChoice::proposal_of(const Change& change) const { return value_or(proposals_, change, Proposal{}); }
 
-// Each list of candidates is tried only if the earlier lists have brought no progress. A smaller amount alone can be
-// chance, so that kind of progress counts only after the second list has been tried.
 std::optional<ChangeList> ChangeChoice::choose() {
   const FixCandidates candidates = trials_.candidates(present_, failure_.id, failure_.goal);
 
@@ -82,7 +86,8 @@ ChangeList ChangeChoice::present_with(const Proposal& proposal) const {
 std::optional<ChangeList> ChangeChoice::all_together(const std::vector<TriedProposal>& tried) {
   ChangeList design = present_;
   for (const TriedProposal& candidate : tried) {
-    if (!candidate.proposal.conflicts.keys.empty()) continue;
+    const bool conflicts_with_other_keys = !candidate.proposal.conflicts.keys.empty();
+    if (conflicts_with_other_keys) continue;
     ChangeList extended = design;
     for (const Change& change : changes_of(candidate.proposal)) {
       const auto has_key = [&](const Change& earlier) { return sets_same_key(change, earlier); };
@@ -129,7 +134,12 @@ ChangeList ChangeChoice::best_of(std::vector<TriedProposal> helpful) {
   return finalists.front().design;
 }
 
-// Measures the gain of each candidate in the runs `ids`, and sorts the candidates.
+// Measures the gain of each candidate in the runs `ids`, and sorts the candidates. The criteria are, in this order:
+// 1. fewer remaining violations,
+// 2. a higher gain for each change,
+// 3. a real fix before a workaround,
+// 4. a smaller amount, because a shorter recovery, for example, leaves a larger margin for other seeds,
+// 5. the priority of the proposal.
 void ChangeChoice::sort_best_first(std::vector<TriedProposal>& tried, const std::vector<RunId>& ids) {
   std::vector<ChangeList> designs{present_};
   for (const TriedProposal& candidate : tried) designs.push_back(candidate.design);
@@ -140,11 +150,11 @@ void ChangeChoice::sort_best_first(std::vector<TriedProposal>& tried, const std:
   const auto sort_key = [](const TriedProposal& candidate) {
     const Proposal& proposal = candidate.proposal;
     const std::int64_t change_count = proposal.prerequisite ? 2 : 1;
-    const std::int64_t gain_per_two_changes = 2 * candidate.gain / change_count;  // this division has no remainder
+    // The factor 2 keeps the division exact.
+    const std::int64_t doubled_gain_per_change = 2 * candidate.gain / change_count;
     const bool is_workaround = proposal.priority == ChangePriority::last;
-    // A smaller amount, such as a shorter recovery, leaves a larger margin for other seeds.
-    return std::tuple{candidate.remaining.violations, -gain_per_two_changes, is_workaround, candidate.remaining.amount,
-                      proposal.priority};
+    return std::tuple{candidate.remaining.violations, -doubled_gain_per_change, is_workaround,
+                      candidate.remaining.amount, proposal.priority};
   };
   stable_order(tried, [&](const TriedProposal& a, const TriedProposal& b) { return sort_key(a) < sort_key(b); });
 }

@@ -1,4 +1,5 @@
-// Chooses the change with which `review --fix` repairs one failure.
+// Chooses the change with which `review --fix` repairs one failure, which is a goal that one run fails. A candidate is
+// a proposal that may repair the failure. A design is given as the list of its changes to the original design.
 #pragma once
 
 #include <map>

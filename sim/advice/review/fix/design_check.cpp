@@ -27,17 +27,19 @@ std::optional<FewerFurtherSeeds> DesignCheck::lack_of_seeds(const ChangeList& de
 }
 
 // Runs the design, and returns whether it has a failure. Each row and goal adds only the failure with the lowest seed,
-// because that seed needs the fewest baseline runs.
+// because that seed needs the fewest baseline runs. `ids` must list the seeds of each row in ascending order.
 bool DesignCheck::record_failures(const ChangeList& design, const std::vector<RunId>& ids) {
   trials_.run({design}, ids);
-  std::set<std::pair<std::size_t, std::size_t>> found;  // pairs of a fault and a goal
+  std::set<GoalOfRow> failed_goals;
   for (const RunId id : ids)
     for (std::size_t goal = 0; goal < trials_.design().goals.size(); ++goal) {
       if (!trials_.fails(design, id, goal) || failures_.is_given_up(id.fault, goal)) continue;
-      const bool is_lowest_seed = found.emplace(id.fault, goal).second;
-      if (is_lowest_seed) failures_.add({.goal = goal, .id = id});
+      const GoalFailure failure{.goal = goal, .id = id};
+      if (failed_goals.contains(failure.goal_of_row())) continue;
+      failed_goals.insert(failure.goal_of_row());
+      failures_.add(failure);
     }
-  return !found.empty();
+  return !failed_goals.empty();
 }
 
 std::vector<RunId> DesignCheck::all_runs(SeedRange seeds) const {
@@ -75,7 +77,8 @@ std::set<std::size_t> DesignCheck::slow_rows(const ChangeList& design) {
     for (std::size_t goal = 0; goal < goals.size(); ++goal) {
       if (!goals[goal].applies_to(trials_.design().faults[id.fault]) || failures_.is_given_up(id.fault, goal)) continue;
       // Without the harms to records, the only figure that a goal judges is the recovery time.
-      const FigureValue* recovery = judged_figure(goals[goal], trials_.result(design, id).outcome.figures, {});
+      const FigureValue* recovery =
+          judged_figure(goals[goal], trials_.result(design, id).outcome.figures, /*harms=*/{});
       if (recovery != nullptr && Duration{recovery->amount} > kLongestSafeRecovery) rows.insert(id.fault);
     }
   return rows;

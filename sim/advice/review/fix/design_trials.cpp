@@ -9,33 +9,42 @@
 namespace kafkasim::sim {
 namespace {
 
-Shortfall shortfall_of(const ReviewedRun& run, const Design& design, std::size_t goal_index) {
-  // The bound keeps the sum from overflowing, because "not recovered" is a very large time.
-  constexpr std::int64_t kLargestAmount = Duration{1h}.count();
-  const ReviewGoal& goal = design.goals[goal_index];
-  Shortfall shortfall;
+// This bound of one value keeps the sum from overflowing, because "not recovered" is a very large time.
+constexpr std::int64_t kLargestShortfallValue = Duration{1h}.count();
 
+void count_failed_conditions(const ReviewedRun& run, std::size_t goal_index, Shortfall& shortfall) {
   for (const FailedCondition& failure : run.outcome.failures) {
     if (failure.goal != goal_index) continue;
     ++shortfall.violations;
-    shortfall.amount += std::clamp<std::int64_t>(failure.bounded_value, 0, kLargestAmount);
+    shortfall.amount += std::clamp<std::int64_t>(failure.bounded_value, 0, kLargestShortfallValue);
   }
+}
 
-  const bool is_about_records = goal.kind < ReviewGoal::Kind::recovery;  // missing, duplicates or order
+void count_harms_against_goal(const ReviewedRun& run, const ReviewGoal& goal, Shortfall& shortfall) {
   for (const ReviewedHarm& harm : run.harms) {
-    if (!is_about_records || goal.harm() != harm.kind) continue;
+    if (goal.harm() != harm.kind) continue;
     ++shortfall.violations;
     shortfall.amount += harm.value.amount;
   }
+}
 
-  if (!goal.is_about_recovery()) return shortfall;
-  // Each client that recovers late is a violation, so a change that helps only one client counts as progress.
+// If `shortfall` already has a violation, each client that recovers late is another one. A change that helps only one
+// client then counts as progress.
+void count_recovery_times(const ReviewedRun& run, Shortfall& shortfall) {
   const bool goal_fails = shortfall.violations > 0;
   for (const FigureValue& value : run.outcome.figures) {
     if (value.figure != Figure::recovery) continue;
     if (goal_fails && Duration{value.amount} > kRecoveryGoal) ++shortfall.violations;
-    shortfall.amount += std::min(value.amount, kLargestAmount);
+    shortfall.amount += std::min(value.amount, kLargestShortfallValue);
   }
+}
+
+Shortfall shortfall_of(const ReviewedRun& run, const Design& design, std::size_t goal_index) {
+  const ReviewGoal& goal = design.goals[goal_index];
+  Shortfall shortfall;
+  count_failed_conditions(run, goal_index, shortfall);
+  if (goal.is_default_about_records()) count_harms_against_goal(run, goal, shortfall);
+  if (goal.is_about_recovery()) count_recovery_times(run, shortfall);
   return shortfall;
 }
 

@@ -18,38 +18,34 @@ void FailureList::add(const GoalFailure& failure) {
   seen_.insert(failure);
 }
 
-void FailureList::give_up(const GoalFailure& failure) {
-  attempts_[{failure.id.fault, failure.goal}] =
-      is_in_second_attempt(failure) ? Attempt::second_failed : Attempt::first_failed;
-}
-
 bool FailureList::is_given_up(std::size_t fault, std::size_t goal) const {
-  const auto has_failed = [&](std::size_t row) {
-    const Attempt state = state_of(row, goal);
-    return state != Attempt::first && state != Attempt::second;
-  };
-  // The goals before `recovery` are about harm to records, and a row counts only the harm that its fault adds. Any
-  // other goal that fails without a fault also fails in all other rows.
-  const bool spreads_to_all_rows = design_.goals[goal].kind >= ReviewGoal::Kind::recovery;
-  return has_failed(fault) || (spreads_to_all_rows && has_failed(kRowWithoutFault));
+  if (latest_attempt({.fault = fault, .goal = goal}).has_failed) return true;
+  // A row counts only the harm to records that its fault adds, so the row without a fault does not decide these goals.
+  if (design_.goals[goal].is_default_about_records()) return false;
+  // A goal about recovery or with conditions fails in all rows if it fails without a fault.
+  return latest_attempt({.fault = kRowWithoutFault, .goal = goal}).has_failed;
 }
 
 bool FailureList::begin_second_attempt() {
-  for (auto& [goal_of_row, state] : attempts_) {
-    if (state != Attempt::first_failed) continue;
-    state = Attempt::second;
+  for (auto& [goal_of_row, attempt] : attempts_) {
+    const bool has_failed_first_attempt = attempt.has_failed && !attempt.is_second;
+    if (!has_failed_first_attempt) continue;
+    attempt = {.is_second = true, .has_failed = false};
     open_all();
     return true;
   }
   return false;
 }
 
-bool FailureList::is_worth_a_change(std::size_t fault, std::size_t goal) const {
-  return !is_given_up(fault, goal) || state_of(fault, goal) == Attempt::second_failed_keeping_changes;
+bool FailureList::is_in_second_attempt(const GoalFailure& failure) const {
+  const Attempt attempt = latest_attempt(failure.goal_of_row());
+  return attempt.is_second && !attempt.has_failed;
 }
 
-FailureList::Attempt FailureList::state_of(std::size_t fault, std::size_t goal) const {
-  return value_or(attempts_, std::pair{fault, goal}, Attempt::first);
+bool FailureList::is_worth_a_change(std::size_t fault, std::size_t goal) const {
+  return !is_given_up(fault, goal) || goals_keeping_changes_.contains({.fault = fault, .goal = goal});
 }
+
+FailureList::Attempt FailureList::latest_attempt(GoalOfRow goal) const { return value_or(attempts_, goal, Attempt{}); }
 
 }  // namespace kafkasim::sim

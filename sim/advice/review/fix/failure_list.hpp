@@ -1,6 +1,7 @@
 // The failed goals that `review --fix` has found, and how far it has got with each.
 #pragma once
 
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -13,10 +14,20 @@
 
 namespace kafkasim::sim {
 
-/// A goal that one run has failed. A row is one fault of the review, with a run for each seed.
+/// One goal in one row. A row is one fault of the review, with a run for each seed.
+struct GoalOfRow {
+  std::size_t fault = 0;  // in Design::faults
+  std::size_t goal = 0;   // in Design::goals
+
+  friend auto operator<=>(const GoalOfRow&, const GoalOfRow&) = default;
+};
+
+/// A goal that one run has failed.
 struct GoalFailure {
   std::size_t goal = 0;  // in Design::goals, which has the more serious goals first
   RunId id;
+
+  GoalOfRow goal_of_row() const { return {.fault = id.fault, .goal = goal}; }
 
   /// Sorts the most serious failure first. A failure without a fault can be in all other rows too, so it precedes the
   /// failures with a fault.
@@ -42,29 +53,35 @@ class FailureList {
   /// Makes all failures so far await a repair again.
   void open_all() { open = seen_; }
 
-  /// Ends the current attempt for the failure's row and goal.
-  void give_up(const GoalFailure& failure);
+  /// Ends the current attempt for the failure's row and goal. That goal must not be given up already.
+  void give_up(const GoalFailure& failure) { attempts_[failure.goal_of_row()].has_failed = true; }
+  /// A goal that is given up in the row without a fault is given up in all rows, except for the default goals about
+  /// records.
   bool is_given_up(std::size_t fault, std::size_t goal) const;
-  /// Begins the second attempt for one goal whose first attempt has failed. Returns false if there is no such goal.
-  bool begin_second_attempt();
-  bool is_in_second_attempt(const GoalFailure& failure) const {
-    return state_of(failure.id.fault, failure.goal) == Attempt::second;
-  }
 
-  /// The goal stays given up, but the changes that meet it with other seeds are still worth keeping.
-  void keep_changes_for(const GoalFailure& failure) {
-    attempts_[{failure.id.fault, failure.goal}] = Attempt::second_failed_keeping_changes;
-  }
+  /// Begins the second attempt for one goal whose first attempt has failed, and opens the failures of all goals again.
+  /// The search then closes the failures that are still repaired or given up. Returns false, and opens nothing, if no
+  /// goal awaits its second attempt.
+  bool begin_second_attempt();
+  bool is_in_second_attempt(const GoalFailure& failure) const;
+
+  /// Records that the changes for the failure's goal are worth keeping although the goal is given up, because they meet
+  /// the goal with other seeds.
+  void keep_changes_for(const GoalFailure& failure) { goals_keeping_changes_.insert(failure.goal_of_row()); }
   /// Whether the search keeps a change that only this goal of this row needs.
   bool is_worth_a_change(std::size_t fault, std::size_t goal) const;
 
  private:
-  enum class Attempt : std::uint8_t { first, first_failed, second, second_failed, second_failed_keeping_changes };
-  Attempt state_of(std::size_t fault, std::size_t goal) const;
+  struct Attempt {
+    bool is_second = false;
+    bool has_failed = false;
+  };
+  Attempt latest_attempt(GoalOfRow goal) const;
 
   const Design& design_;
   std::set<GoalFailure> seen_;
-  std::map<std::pair<std::size_t, std::size_t>, Attempt> attempts_;  // by fault and goal
+  std::map<GoalOfRow, Attempt> attempts_;  // a goal without an entry is in its first attempt
+  std::set<GoalOfRow> goals_keeping_changes_;
 };
 
 }  // namespace kafkasim::sim

@@ -35,7 +35,7 @@ bool can_fail_goal(SymptomKind kind, const ReviewGoal& goal) {
   if (goal.kind == ReviewGoal::Kind::missing) return severity == SymptomSeverity::loss;
   if (goal.kind == ReviewGoal::Kind::duplicates) return severity == SymptomSeverity::duplication;
   if (goal.kind == ReviewGoal::Kind::order) return severity == SymptomSeverity::reordering;
-  return severity == SymptomSeverity::delay;
+  return severity == SymptomSeverity::delay;  // for `recovery`, and for the goals that the user has written
 }
 
 // The symptoms of the goal's failed conditions, as far as a change can prevent them.
@@ -82,6 +82,7 @@ class CandidateLists {
  private:
   void add_to(std::vector<Proposal>& list, std::vector<Proposal> proposals) {
     for (Proposal& proposal : proposals) {
+      // If the change conflicts with keys of the scenario, the removal of these keys becomes its prerequisite.
       if (!proposal.prerequisite) proposal.prerequisite = proposal.conflicts.removal();
       if (proposal.is_already_set || changes_the_test(proposal.change)) continue;
       if (proposal.prerequisite && changes_the_test(*proposal.prerequisite)) continue;
