@@ -126,7 +126,7 @@ std::string failure_cause(const Scenario& scenario, const Result& result, std::s
   const std::shared_ptr<const Line>& condition = result.expectations[expectation].condition;
   if (!condition) return symptom_cause(result, symptom);
 
-  const Expression& metric = first_metric(condition->comparison.left);
+  const Expression& metric = leftmost_operand(condition->comparison.left);
   for (const StoryLine& line : result.story)
     if (is_counted_by_metric(line, metric)) return counted_event_cause(line);
   if (metric.text == "committed_time_lag") {

@@ -95,9 +95,9 @@ std::string check_value_text(const ExpectationResult& check, const Comparison& c
 
 }  // namespace
 
-const Expression& first_metric(const Expression& expression) {
+const Expression& leftmost_operand(const Expression& expression) {
   const bool is_leaf = expression.kind == Expression::Kind::name || expression.children.empty();
-  return is_leaf ? expression : first_metric(expression.children.front());
+  return is_leaf ? expression : leftmost_operand(expression.children.front());
 }
 
 std::string metric_subject(const Expression& metric) {
@@ -112,7 +112,7 @@ std::string measured_text(const Result& result, const ExpectationResult& check) 
   if (!line) return "The measured value is " + check.value + ".";
 
   const Expression& left = line->comparison.left;
-  const std::string subject = metric_subject(first_metric(left));
+  const std::string subject = metric_subject(leftmost_operand(left));
   const std::vector<FigureValue> figures = own_figures_of(result, subject);
   const std::string value = check_value_text(check, line->comparison);
   std::string label = fixed_metric_label(left);

@@ -9,7 +9,7 @@
 namespace kafkasim::sim {
 
 /// The leftmost operand of an expression, which is usually a metric. For `max(lag(billing))`, it is `lag(billing)`.
-const Expression& first_metric(const Expression& expression);
+const Expression& leftmost_operand(const Expression& expression);
 
 /// The first word of the metric's first argument, such as its client. The word is empty if there are no arguments.
 std::string metric_subject(const Expression& metric);

@@ -24,14 +24,14 @@ class RemovalOutcomeCache {
 
   void run(std::vector<EntrySet> removals) {
     std::erase_if(removals, [&](const EntrySet& removal) { return outcomes_.contains(removal); });
-    const std::vector<EntryTrial> results = reruns_(removals);
+    const std::vector<RemovalOutcome> results = reruns_(removals);
     for (std::size_t i = 0; i < removals.size(); ++i) outcomes_[removals[i]] = results[i];
   }
-  const EntryTrial& at(const EntrySet& removal) const { return outcomes_.at(removal); }
+  const RemovalOutcome& at(const EntrySet& removal) const { return outcomes_.at(removal); }
 
  private:
   const EntryReruns& reruns_;
-  std::map<EntrySet, EntryTrial> outcomes_;
+  std::map<EntrySet, RemovalOutcome> outcomes_;
 };
 
 // The sets of entries that may mask the effect of `entry`, in the order in which they are tried: each other suspect,
@@ -72,7 +72,7 @@ void find_masking_entries(const std::vector<EntrySet>& candidates, RemovalOutcom
   }
 }
 
-EntryEffect::Kind single_effect_kind(const EntryTrial& outcome, std::int64_t original_amount) {
+EntryEffect::Kind single_effect_kind(const RemovalOutcome& outcome, std::int64_t original_amount) {
   if (!outcome.remaining) return EntryEffect::Kind::unknown;
   const bool moves = outcome.removes_symptom || metric_moves(original_amount, *outcome.remaining);
   return moves ? EntryEffect::Kind::moves : EntryEffect::Kind::none;
@@ -82,13 +82,13 @@ bool resembles_original_run(const Symptom& symptom, const Result& before, const 
   const auto is_within_a_tenth = [](std::int64_t from, std::int64_t to) { return std::abs(to - from) <= from / 10; };
   const Duration pause_before = total_pause(before, symptom.client);
   const Duration pause_after = total_pause(after.result, symptom.client);
-  return symptom.baseline > 0 && is_within_a_tenth(symptom.baseline, after.remaining) &&
+  return symptom.original_amount > 0 && is_within_a_tenth(symptom.original_amount, after.remaining) &&
          is_within_a_tenth(pause_before.count(), pause_after.count());
 }
 
-EntryTrial outcome_of_removal(const Symptom& symptom, const Result& before, const WhatIfRun& after) {
+RemovalOutcome outcome_of_removal(const Symptom& symptom, const Result& before, const WhatIfRun& after) {
   if (after.unfinished) return {};
-  const bool removes_symptom = meets_symptom_limit(symptom, symptom.baseline, after);
+  const bool removes_symptom = meets_symptom_limit(symptom, symptom.original_amount, after);
   return {.remaining = after.remaining,
           .removes_symptom = removes_symptom,
           .has_side_effects = reads_nothing(symptom, after.result) || keeps_a_problem(symptom, before, after.result),
@@ -97,11 +97,11 @@ EntryTrial outcome_of_removal(const Symptom& symptom, const Result& before, cons
 }
 
 // Returns one outcome for each removal.
-std::vector<EntryTrial> run_removals(Reruns& reruns, const std::vector<EntrySet>& removals) {
+std::vector<RemovalOutcome> run_removals(Reruns& reruns, const std::vector<EntrySet>& removals) {
   const std::size_t affordable = reruns.plan.affordable(removals.size(), *reruns.before);
   std::vector<Rerun> requests(affordable, reruns.without_change());
   for (std::size_t i = 0; i < affordable; ++i) requests[i].without = removals[i];
-  std::vector<EntryTrial> results;
+  std::vector<RemovalOutcome> results;
   for (const WhatIfRun* after : reruns.get_all(requests))
     results.push_back(outcome_of_removal(reruns.symptom, *reruns.before, *after));
   results.resize(removals.size());  // the reruns beyond the budget count as unfinished
@@ -143,7 +143,7 @@ std::vector<EntryEffect> entry_effects(const Finding& finding, std::int64_t orig
 
   std::vector<EntryEffect> effects;
   for (const std::size_t entry : suspects) {
-    const EntryTrial& outcome = known.at({entry});
+    const RemovalOutcome& outcome = known.at({entry});
     EntryEffect effect{.kind = single_effect_kind(outcome, original_amount),
                        .entry = entry,
                        .without_entry = outcome,
@@ -165,7 +165,7 @@ std::vector<Rerun> first_blame_reruns(const Reruns& reruns, const Finding& findi
 Blame test_blame(Reruns& reruns, const Finding& finding) {
   const EntryReruns without = [&](const std::vector<EntrySet>& removals) { return run_removals(reruns, removals); };
   const std::vector<EntryEffect> effects =
-      entry_effects(finding, reruns.symptom.baseline, suspects_of(reruns, finding), without);
+      entry_effects(finding, reruns.symptom.original_amount, suspects_of(reruns, finding), without);
   return report_blame(*reruns.scenario, reruns.symptom, finding, effects);
 }
 

@@ -17,7 +17,7 @@ namespace kafkasim::sim {
 using EntrySet = std::set<std::size_t>;  // indices into Scenario::timeline
 
 /// The outcome of a run without some timeline entries.
-struct EntryTrial {
+struct RemovalOutcome {
   std::optional<std::int64_t> remaining{};  // the symptom's metric; none if the run did not finish
   bool removes_symptom = false;             // meets_symptom_limit() in prevention.hpp is true for the run
   bool has_side_effects = false;            // another serious problem occurs, or a group receives nothing
@@ -35,13 +35,13 @@ struct EntryEffect {
   };
   Kind kind = Kind::unknown;
   std::size_t entry = 0;
-  EntryTrial without_entry{};
-  EntrySet others{};                      // the entries that mask the effect; empty unless the kind is `moves_masked`
-  EntryTrial without_entry_and_others{};  // equals `without_entry` if `others` is empty
+  RemovalOutcome without_entry{};
+  EntrySet others{};  // the entries that mask the effect; empty unless the kind is `moves_masked`
+  RemovalOutcome without_entry_and_others{};  // equals `without_entry` if `others` is empty
 };
 
 /// Reruns a scenario once for each removal, and returns the outcomes in the same order.
-using EntryReruns = std::function<std::vector<EntryTrial>(const std::vector<EntrySet>&)>;
+using EntryReruns = std::function<std::vector<RemovalOutcome>(const std::vector<EntrySet>&)>;
 
 /// Returns the effect of each suspect. If leaving out a blamed entry has no effect, another entry may mask that effect:
 /// for example, each of two crashes suffices to cause an outage. The entry is then also left out together with other

@@ -17,7 +17,7 @@ class BlameReport {
       : scenario_{scenario}, symptom_{symptom}, finding_{finding} {}
 
   void add(const EntryEffect& effect) {
-    const EntryTrial& outcome = effect.without_entry;
+    const RemovalOutcome& outcome = effect.without_entry;
     if (!outcome.remaining) {
       if (is_likely_cause(effect.entry)) has_untested_cause_ = true;
       return;
@@ -40,7 +40,7 @@ class BlameReport {
   bool is_fault(std::size_t entry) const { return scenario_.timeline[entry].verb().fault; }
   bool is_likely_cause(std::size_t entry) const { return is_blamed(entry) || is_fault(entry); }
 
-  bool leaves_nothing(const EntryTrial& outcome) const {
+  bool leaves_nothing(const RemovalOutcome& outcome) const {
     return symptom_.expectation ? outcome.removes_symptom : *outcome.remaining == 0;
   }
 
@@ -48,15 +48,15 @@ class BlameReport {
   // by more than a fifth, and a count by more than half.
   bool falls_notably(const EntryEffect& effect) const {
     if (effect.kind != EntryEffect::Kind::moves) return false;
-    const std::int64_t fall = symptom_.baseline - *effect.without_entry.remaining;
+    const std::int64_t fall = symptom_.original_amount - *effect.without_entry.remaining;
     if (is_blamed(effect.entry)) return fall > 0;
-    const std::int64_t fifth = symptom_.baseline / 5, half = symptom_.baseline / 2;
+    const std::int64_t fifth = symptom_.original_amount / 5, half = symptom_.original_amount / 2;
     return fall > (is_time(symptom_.kind) ? fifth : half);
   }
 
   void add_single_effect(const EntryEffect& effect) {
     const std::size_t entry = effect.entry;
-    const EntryTrial& outcome = effect.without_entry;
+    const RemovalOutcome& outcome = effect.without_entry;
     const bool is_blamed_without_effect = is_blamed(entry) && effect.kind == EntryEffect::Kind::none;
     const bool has_value = symptom_.metric || !outcome.expectation_value.empty();
     if (leaves_nothing(outcome))
@@ -71,7 +71,7 @@ class BlameReport {
 
   // Two entries can mask each other. Their set gets only one statement.
   void add_joint_effect(const EntryEffect& effect) {
-    if (*effect.without_entry_and_others.remaining >= symptom_.baseline) return;
+    if (*effect.without_entry_and_others.remaining >= symptom_.original_amount) return;
     EntrySet entries = effect.others;
     entries.insert(effect.entry);
     if (!joint_sets_.insert(entries).second) return;
@@ -106,11 +106,11 @@ class BlameReport {
 
   // Says how much of the symptom is left without these entries. For a failed expectation, the message gives the value
   // of the expectation instead of the metric, as the rest of the answer does.
-  Message value_without(std::string_view id, const EntrySet& entries, const EntryTrial& outcome) const {
+  Message value_without(std::string_view id, const EntrySet& entries, const RemovalOutcome& outcome) const {
     const Message left = amount_message(symptom_.kind, *outcome.remaining);
     return message_about_entries(id, entries)
         .set({"metric", symptom_.metric.expression()})
-        .set({"before", amount_message(symptom_.kind, symptom_.baseline)})
+        .set({"before", amount_message(symptom_.kind, symptom_.original_amount)})
         .set({"left", left})
         .set({"value", outcome.expectation_value.empty() ? left.text() : outcome.expectation_value});
   }

@@ -22,7 +22,7 @@ bool is_worth_confirming(const Remedy& remedy, const Symptom& symptom) {
 bool shows_symptom(const WhatIfRun& run, const Symptom& symptom) {
   if (run.unfinished) return false;
   if (const ExpectationResult* expected = expectation_of(run.result, symptom)) return !expected->holds;
-  return run.remaining > symptom.baseline / 10;
+  return run.remaining > symptom.original_amount / 10;
 }
 
 // The first and the last seed among which the affected seeds are searched for.

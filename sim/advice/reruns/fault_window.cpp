@@ -68,7 +68,7 @@ class EdgeSearch {
     if (run.unfinished) has_unfinished_run_ = true;
     // An expectation has its own limit, so it needs no amount to compare with.
     if (symptom_.expectation) return !meets_symptom_limit(symptom_, /*amount_before=*/0, run);
-    return !is_reduced_enough(symptom_, symptom_.baseline, run.remaining);
+    return !is_reduced_enough(symptom_, symptom_.original_amount, run.remaining);
   }
 
   PrefixSnapshot prefix_;

@@ -19,7 +19,7 @@ namespace {
 bool leaves_pending(const Symptom& symptom, const Result& before, const Result& after) {
   const std::int64_t added = pending_records(after) - pending_records(before);
   if (!after.cut_off) return added > 0;
-  return symptom.kind == SymptomKind::failed && added > symptom.baseline / 2;
+  return symptom.kind == SymptomKind::failed && added > symptom.original_amount / 2;
 }
 
 // The records that are sent fall by more than a tenth, or fewer timeline entries take effect.
@@ -49,25 +49,25 @@ Message grown_figure(const Symptom& symptom, const RemedyEffect& effect, const R
   if (symptom.expectation)
     return {"fix.figure",
             {{"label", Message{"fix.label.expectation"}},
-             {"from", effect.expectation_baseline},
+             {"from", effect.original_expectation_value},
              {"to", effect.expectation_value}}};
   if (Message figure = worse_figure(before, after, symptom.kind, symptom)) return figure;
   return {"fix.figure",
           {{"label", symptom.metric.expression()},
-           {"from", amount_message(symptom.kind, effect.baseline)},
+           {"from", amount_message(symptom.kind, effect.original_amount)},
            {"to", amount_message(symptom.kind, effect.remaining)}}};
 }
 
 // The outcome of a change with which the symptom remains.
 RemedyOutcome outcome_with_symptom(const Symptom& symptom, const RemedyEffect& effect, const Result& before,
                                    const Result& after) {
-  if (is_clearly_less(symptom, effect.baseline, effect.remaining) && leaves_pending(symptom, before, after))
+  if (is_clearly_less(symptom, effect.original_amount, effect.remaining) && leaves_pending(symptom, before, after))
     return outcomes::Postpones{};
   if (effect.trend == SymptomTrend::worse) return outcomes::Worsens{grown_figure(symptom, effect, before, after)};
   if (effect.trend == SymptomTrend::clear_gain) return outcomes::Reduces{.raises_value = symptom.too_low};
   // The trend `no_gain` includes a slight growth. A metric that grows by more than 5 % is not reported as "no effect".
   constexpr std::int64_t kNoiseDivisor = 20;
-  const bool metric_grows = effect.remaining - effect.baseline > effect.baseline / kNoiseDivisor;
+  const bool metric_grows = effect.remaining - effect.original_amount > effect.original_amount / kNoiseDivisor;
   const bool reports_growth = metric_grows && effect.expectation_value.empty();
   if (effect.trend == SymptomTrend::no_gain && !reports_growth) return outcomes::HasNoEffect{};
   return outcomes::DoesNotSuffice{};
@@ -95,7 +95,7 @@ bool only_fetches(const Remedy& remedy, const Symptom& symptom, const Result& be
   const std::optional<GroupWait>& wait = remedy.effect.remaining_wait;
   if (!wait || wait->group != symptom.client || symptom.expectation) return false;
   // A wait that is more than twice as long as the symptom belongs to another incident.
-  const bool is_same_incident = wait->before.count() <= 2 * symptom.baseline;
+  const bool is_same_incident = wait->before.count() <= 2 * symptom.original_amount;
   return is_same_incident && wait_persists(*wait);
 }
 
@@ -123,7 +123,7 @@ void judge_by_consumers(Remedy& remedy, const Symptom& symptom, const Result& be
   }
   std::optional<GroupWait>& remaining = remedy.effect.remaining_wait;
   if (is_longest_wait(symptom, before))
-    remaining = remaining_wait(before, after, symptom.client, Duration{symptom.baseline});
+    remaining = remaining_wait(before, after, symptom.client, Duration{symptom.original_amount});
   if (only_fetches(remedy, symptom, before, after)) refute(remedy, outcomes::OnlyFetches{}, SymptomTrend::small_gain);
   // After a partial gain, only a wait that persists is worth a remark.
   if (!is_symptom_prevented && remaining && !wait_persists(*remaining)) remaining.reset();
@@ -133,7 +133,8 @@ void judge_by_consumers(Remedy& remedy, const Symptom& symptom, const Result& be
 
 Remedy first_verdict(const Proposal& proposal, const Symptom& symptom, const Result& before, const WhatIfRun* after) {
   const auto unmeasured = [&](RemedyOutcome outcome) {
-    return Remedy{.proposal = proposal, .outcome = std::move(outcome), .effect = {.baseline = symptom.baseline}};
+    return Remedy{
+        .proposal = proposal, .outcome = std::move(outcome), .effect = {.original_amount = symptom.original_amount}};
   };
   if (proposal.is_already_set) return unmeasured(outcomes::AlreadySet{});
   if (after == nullptr) return unmeasured(outcomes::Rejected{});
@@ -142,7 +143,7 @@ Remedy first_verdict(const Proposal& proposal, const Symptom& symptom, const Res
   Remedy remedy{.proposal = proposal, .effect = effect_of(proposal, symptom, before, *after)};
   // A change that leaves the run identical has prevented nothing.
   const bool has_changed_run = after->result.fingerprint != before.fingerprint;
-  const bool is_symptom_prevented = has_changed_run && is_prevented(symptom, symptom.baseline, *after);
+  const bool is_symptom_prevented = has_changed_run && is_prevented(symptom, symptom.original_amount, *after);
   const bool improves = is_symptom_prevented || remedy.effect.trend == SymptomTrend::clear_gain;
   const bool has_same_targets = std::ranges::includes(after->fault_targets, symptom.fault_targets);
   if ((improves || remedy.effect.other_gain) && !has_same_targets) {

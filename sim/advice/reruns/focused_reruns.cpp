@@ -24,7 +24,7 @@ bool is_worth_focusing(const Reruns& whole) {
 
 // Whether the reference run shows at least a quarter of the symptom's amount in the original run.
 bool focus_keeps_enough_of_symptom(const Symptom& focused, std::int64_t original_amount) {
-  return focused.metric && 4 * focused.baseline >= original_amount;
+  return focused.metric && 4 * focused.original_amount >= original_amount;
 }
 
 // Whether the reference run has paused the load, and has taken at most half of the original events.

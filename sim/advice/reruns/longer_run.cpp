@@ -23,7 +23,7 @@ std::int64_t longer_run_factor(std::int64_t growth, const Result& original) {
 // The wait or the lag in the longer run, if the symptom has returned there. The value must also clearly exceed that of
 // the rerun with the normal duration, because an expectation may have accepted that value although it is still high.
 std::optional<std::int64_t> returned_wait(const Symptom& symptom, const Remedy& remedy, const WhatIfRun& longer) {
-  const bool has_returned = !is_reduced_enough(symptom, symptom.baseline, longer.remaining) &&
+  const bool has_returned = !is_reduced_enough(symptom, symptom.original_amount, longer.remaining) &&
                             is_noticeably_more(remedy.effect.remaining, longer.remaining);
   return has_returned ? std::optional{longer.remaining} : std::nullopt;
 }
@@ -37,17 +37,18 @@ std::optional<std::int64_t> returned_wait(const Symptom& symptom, const Remedy& 
 std::optional<std::int64_t> returned_records(const Symptom& symptom, const Result& original, const WhatIfRun& longer,
                                              std::int64_t factor) {
   const std::int64_t from_other_causes =
-      std::max<std::int64_t>(0, amount(original, symptom.kind, symptom.client) - symptom.baseline);
+      std::max<std::int64_t>(0, amount(original, symptom.kind, symptom.client) - symptom.original_amount);
   const std::int64_t in_any_form = amount(longer.result, symptom.kind, symptom.client) - from_other_causes * factor;
   const std::int64_t returned = symptom.expectation ? longer.remaining : std::max(longer.remaining, in_any_form);
-  return is_reduced_enough(symptom, symptom.baseline * factor, returned) ? std::nullopt : std::optional{returned};
+  return is_reduced_enough(symptom, symptom.original_amount * factor, returned) ? std::nullopt
+                                                                                : std::optional{returned};
 }
 
 }  // namespace
 
 std::optional<Rerun> longer_rerun(const Reruns& reruns, const Remedy& remedy) {
   const bool raises_limit = remedy.proposal.growth > 1;
-  if (!remedy.is<outcomes::Prevents>() || !raises_limit || reruns.symptom.baseline == 0) return std::nullopt;
+  if (!remedy.is<outcomes::Prevents>() || !raises_limit || reruns.symptom.original_amount == 0) return std::nullopt;
   Rerun rerun = reruns.with(remedy.proposal);
   rerun.duration = original_duration(reruns) * longer_run_factor(remedy.proposal.growth, *reruns.before);
   return rerun;

@@ -73,7 +73,7 @@ HelpAtTarget help_at_target(Reruns& reruns, const Remedy& remedy, const Rerun& r
     if (remedy.is<outcomes::Prevents>()) return is_prevented(symptom, amount_before, shifted);
     return is_a_gain(amount_before, shifted.remaining);
   };
-  if (helps_compared_with(symptom.baseline)) return HelpAtTarget::as_before;
+  if (helps_compared_with(symptom.original_amount)) return HelpAtTarget::as_before;
   if (symptom.expectation) return HelpAtTarget::none;
 
   const WhatIfRun* const unchanged = unchanged_run(reruns, rerun, shifted.result);

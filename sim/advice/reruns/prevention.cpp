@@ -114,7 +114,7 @@ std::optional<SymptomAmount> other_form_of(const Symptom& symptom, const Result&
   const std::int64_t total_before = amount(before, symptom.kind, symptom.client);
   const std::int64_t total_after = amount(after, symptom.kind, symptom.client);
   if (is_reduced_enough(symptom, total_before, total_after)) return std::nullopt;
-  const std::int64_t needed_fall = symptom.baseline / 2;
+  const std::int64_t needed_fall = symptom.original_amount / 2;
   if (total_before - total_after >= needed_fall) return std::nullopt;
   return SymptomAmount{symptom.kind, total_after};
 }

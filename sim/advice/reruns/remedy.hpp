@@ -94,12 +94,12 @@ enum class SymptomTrend : std::uint8_t { worse, no_gain, small_gain, clear_gain 
 /// The rerun with the original seed, compared with the original run.
 struct RemedyEffect {
   // The effect on the symptom:
-  std::int64_t baseline = 0, remaining = 0;                 // the symptom's metric without and with the change
-  std::string expectation_baseline{}, expectation_value{};  // the expectation's value without and with the change
+  std::int64_t original_amount = 0, remaining = 0;                // the symptom's metric without and with the change
+  std::string original_expectation_value{}, expectation_value{};  // the expectation's value without and with the change
   SymptomTrend trend = SymptomTrend::small_gain;
 
   // What the change costs, or leaves unsolved:
-  ProducerCost before{}, after{};             // without and with the change
+  ProducerPerformance before{}, after{};      // without and with the change
   std::vector<Message> costs{};               // for each client, the worst measurement that gets worse
   std::optional<GroupWait> remaining_wait{};  // the metric improves, but a group still waits
 

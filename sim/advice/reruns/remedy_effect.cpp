@@ -8,9 +8,10 @@ namespace kafkasim::sim {
 namespace {
 
 SymptomTrend trend_of_metric(const Symptom& symptom, std::int64_t remaining) {
-  if (is_clearly_worse(symptom.kind, symptom.baseline, remaining)) return SymptomTrend::worse;
-  if (!is_a_gain(symptom.baseline, remaining)) return SymptomTrend::no_gain;
-  return is_clearly_less(symptom, symptom.baseline, remaining) ? SymptomTrend::clear_gain : SymptomTrend::small_gain;
+  if (is_clearly_worse(symptom.kind, symptom.original_amount, remaining)) return SymptomTrend::worse;
+  if (!is_a_gain(symptom.original_amount, remaining)) return SymptomTrend::no_gain;
+  return is_clearly_less(symptom, symptom.original_amount, remaining) ? SymptomTrend::clear_gain
+                                                                      : SymptomTrend::small_gain;
 }
 
 // The answer prints the values of the expectation, so these values decide whether a change improves or worsens the
@@ -36,8 +37,8 @@ SymptomTrend trend_of_expectation(const Symptom& symptom, const Result& before, 
   const bool is_worse = has_unit_of_kind ? is_clearly_worse(symptom.kind, from, to) : is_noticeably_more(from, to);
   if (is_worse) return SymptomTrend::worse;
   if (!is_a_gain(from, to)) return SymptomTrend::no_gain;
-  return is_clearly_less(symptom, symptom.baseline, after.remaining) ? SymptomTrend::clear_gain
-                                                                     : SymptomTrend::small_gain;
+  return is_clearly_less(symptom, symptom.original_amount, after.remaining) ? SymptomTrend::clear_gain
+                                                                            : SymptomTrend::small_gain;
 }
 
 // Says that most records are processed earlier, by the p99 of the time until processing ends. The message is empty
@@ -50,7 +51,7 @@ Message earlier_processing(const Symptom& symptom, const Result& before, const R
   const LatencyFigures& from = original->time_to_processed;
   const LatencyFigures& to = changed->time_to_processed;
   const std::int64_t expected_records = for_same_traffic(from.count, before, after);
-  const bool was_near_longest_wait = 2 * from.p99.count() >= symptom.baseline;
+  const bool was_near_longest_wait = 2 * from.p99.count() >= symptom.original_amount;
   const bool is_halved = 2 * to.p99 <= from.p99;
   const bool processes_same_records = to.count >= expected_records - expected_records / 100;
   if (!was_near_longest_wait || !is_halved || !processes_same_records) return {};
@@ -76,7 +77,7 @@ Message other_gain(const Symptom& symptom, const Result& before, const Result& a
   if (!is_time(symptom.kind) || reads_nothing(symptom, after)) return {};
   const Duration pause_before = total_pause(before, symptom.client);
   const Duration pause_after = total_pause(after, symptom.client);
-  const bool pauses_explain_wait = pause_before.count() >= symptom.baseline;
+  const bool pauses_explain_wait = pause_before.count() >= symptom.original_amount;
   if (!pauses_explain_wait) return earlier_processing(symptom, before, after);
   const bool halves_total_pause = 2 * pause_after < pause_before;
   if (halves_total_pause) return {"fix.total-pause", {{"before", pause_before}, {"after", pause_after}}};
@@ -101,14 +102,14 @@ Message throttling_cost(const Change& change, const Result& before, const Result
 }  // namespace
 
 RemedyEffect effect_of(const Proposal& proposal, const Symptom& symptom, const Result& before, const WhatIfRun& after) {
-  RemedyEffect effect{.baseline = symptom.baseline,
+  RemedyEffect effect{.original_amount = symptom.original_amount,
                       .remaining = after.remaining,
-                      .expectation_baseline = expectation_value(before, symptom),
+                      .original_expectation_value = expectation_value(before, symptom),
                       .expectation_value = expectation_value(after.result, symptom),
                       .trend = symptom.expectation ? trend_of_expectation(symptom, before, after)
                                                    : trend_of_metric(symptom, after.remaining),
-                      .before = producer_cost(before, symptom.client),
-                      .after = producer_cost(after.result, symptom.client),
+                      .before = producer_performance(before, symptom.client),
+                      .after = producer_performance(after.result, symptom.client),
                       .costs = measured_costs(before, after.result, symptom).statements,
                       .other_gain = other_gain(symptom, before, after.result)};
   effect.raises_throughput = symptom.kind == SymptomKind::latency && effect.after.acked > 2 * effect.before.acked;

@@ -226,7 +226,7 @@ void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun
     // therefore replaces redelivered as the final choice, even if it fits worse.
     if (symptom.metric.name == "redelivered" && metric.name == "processed_again" && value > 0) {
       symptom.metric = metric;
-      symptom.baseline = value;
+      symptom.original_amount = value;
       symptom.counts_processing = true;
       return;
     }
@@ -234,7 +234,7 @@ void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun
     if (fit <= best_fit) continue;
     best_fit = fit;
     symptom.metric = metric;
-    symptom.baseline = value;
+    symptom.original_amount = value;
   }
 }
 

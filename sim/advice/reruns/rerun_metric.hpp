@@ -18,8 +18,8 @@ struct ShowLine;
 /// a time or a lag is measured from the first fault on.
 std::vector<RerunMetric> possible_metrics(const Scenario& scenario, const Result& result, const Symptom& symptom);
 
-/// Sets the symptom's `metric`, `baseline`, `counts_processing` and `fault_targets`. `unchanged` is a rerun without a
-/// change that has measured all `metrics`. The symptom gets no metric if none of them shows the symptom.
+/// Sets the symptom's `metric`, `original_amount`, `counts_processing` and `fault_targets`. `unchanged` is a rerun
+/// without a change that has measured all `metrics`. The symptom gets no metric if none of them shows the symptom.
 void choose_best_metric(const std::vector<RerunMetric>& metrics, const WhatIfRun& unchanged, const Result& original,
                         Symptom& symptom);
 

@@ -10,7 +10,7 @@ namespace {
 void remove_failures_about_recovery_time(std::span<const ReviewGoal> goals, FaultRun& run) {
   std::erase_if(run.failures, [&](const FailedCondition& failure) {
     return goals[failure.goal].kind == ReviewGoal::Kind::conditions &&
-           need_recovery_time(metrics_of(failure.parsed.get()));
+           include_recovery_time(metrics_of(failure.parsed.get()));
   });
 }
 

@@ -87,7 +87,7 @@ class FaultLeaderChooser {
     if (fails_rack()) locations.critical_zones = critical_zones(*design_.scenario, work);
     for (const ObservedWork& partition : work.partitions) {
       const std::string& location = location_of(partition);
-      locations.records[location] += partition.is_internal() ? 0 : partition.records;
+      locations.records[location] += partition.is_internal() ? 0 : partition.records_or_batches;
       if (partition.is_internal() && is_due_coordinator(partition, run))
         locations.with_due_coordinator.insert(location);
     }
@@ -110,7 +110,7 @@ class FaultLeaderChooser {
             .picks_of_location = picked_locations_.count(location),
             .picks_of_partition = picked_names_.count(partition.name),
             .negated_records_of_location = -locations.records.at(location),
-            .negated_records = -partition.records};
+            .negated_records = -partition.records_or_batches};
   }
 
   // Returns null if the run has no candidate.

@@ -81,13 +81,13 @@ ReviewedRun run_with_fault(const RowRequest& request, std::span<const Baseline> 
   const FaultTargets chosen = choose_fault_targets(design, fault, cycle);
   CommitExceptions exceptions{design};
   ReviewedRun run = runner.run(plan_fault(design, fault, baseline, chosen), exceptions.observer());
-  if (fault.tries_each_step && run.was_run) crash_at_harmful_steps(runner, baseline, chosen, run);
+  if (fault.crashes_at_each_work_step && run.was_run) crash_at_harmful_steps(runner, baseline, chosen, run);
   if (!run.fails_any_goal() && !request.is_trial) check_uncaught_commit_exceptions(runner, exceptions, run);
   return run;
 }
 
 bool runs_several_plans(const ReviewFault& fault) {
-  return fault.tries_each_step || fault.kind == ReviewFault::Kind::own_timeline;
+  return fault.crashes_at_each_work_step || fault.kind == ReviewFault::Kind::own_timeline;
 }
 
 FaultPlan plan_from_baselines(const RowRequest& request, std::span<const Baseline> cycle) {

@@ -130,7 +130,7 @@ class TargetChooser {
     const auto rank_of = [&](const ObservedWork& instance) {
       return InstanceRank{.was_application_picked = picked_applications.contains(instance.application),
                           .picks = picked_instances.count(instance.name),
-                          .negated_records = -instance.records};
+                          .negated_records = -instance.records_or_batches};
     };
     const auto best_in = [&](std::size_t run) {
       const ObservedWork* best = nullptr;

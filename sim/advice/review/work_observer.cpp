@@ -110,7 +110,7 @@ void WorkObserver::note_append(const World& world, HostIndex broker, const LogAp
             .leader_rack = host.rack};
     for (const BrokerId replica : partition->replicas) work.replicas.insert(view.broker_host(replica)->name);
   }
-  work.records += appended.to.value() - appended.from.value();
+  work.records_or_batches += appended.to.value() - appended.from.value();
   add_moment(work, view.now());
 }
 
@@ -119,7 +119,7 @@ void WorkObserver::note_sent_batch(const World& world, HostIndex producer) {
   const std::string& name = view.host(producer).name;
   ObservedWork& work = producers_[producer];
   if (work.name.empty()) work = {.name = name, .owner = without_instance(name)};
-  ++work.records;  // a producer's work is counted in batches
+  ++work.records_or_batches;  // a producer's work is counted in batches
   add_moment(work, view.now());
 }
 
@@ -136,7 +136,7 @@ void WorkObserver::poll_returned(const World& world, HostIndex who, const PollRe
   }
   std::int64_t records = 0;
   for (const PolledRecords& range : returned.records) records += range.count;
-  work.records += records;
+  work.records_or_batches += records;
   const int threads = std::max(1, driver->member.workers.threads);
   const std::int64_t records_per_thread = std::max<std::int64_t>(1, records / threads);
   const Duration time_to_process = work.mean_processing_time * records_per_thread;

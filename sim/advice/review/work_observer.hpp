@@ -22,7 +22,7 @@ struct ObservedWork {
   ///   - a partition: the records that its leader has appended,
   ///   - a member: the records that poll() has returned,
   ///   - a producer: the batches that it has sent, whatever their number of records.
-  std::int64_t records = 0;
+  std::int64_t records_or_batches = 0;
   /// The times at which the leader has just appended a record, the member processes one, or the producer has just sent
   /// one. They are in ascending order.
   std::vector<Instant> moments{};

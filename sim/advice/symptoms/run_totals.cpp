@@ -33,9 +33,9 @@ std::vector<std::string> producers_named_by(const Result& result, const std::str
 
 }  // namespace
 
-ProducerCost producer_cost(const Result& result, const std::string& client) {
+ProducerPerformance producer_performance(const Result& result, const std::string& client) {
   const bool is_producer = !producers_named_by(result, client).empty();
-  ProducerCost cost;
+  ProducerPerformance cost;
   for (const auto& [name, latency] : result.client_latency)
     if (latency.count > 0 && (!is_producer || name == without_instance(client)))
       cost.latency = std::max(cost.latency, latency.p99);

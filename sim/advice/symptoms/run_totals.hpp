@@ -10,13 +10,13 @@
 namespace kafkasim::sim {
 
 /// The latency and availability that a producer gets in a run. A remedy often makes them worse.
-struct ProducerCost {
+struct ProducerPerformance {
   Duration latency{};         // the p99 latency of acknowledgements
   Duration longest_outage{};  // the longest write outage
   std::int64_t acked = 0;
 };
 /// If `client` is not a producer, the times are the worst of all producers, and `acked` is their sum.
-ProducerCost producer_cost(const Result& result, const std::string& client);
+ProducerPerformance producer_performance(const Result& result, const std::string& client);
 
 /// The records that the scenario's own producers sent. Pipelines and the retry or dead letter producers of consumers do
 /// not count, because they send less when they reprocess less. If `client` is a producer, only that producer counts,

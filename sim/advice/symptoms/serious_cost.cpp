@@ -27,7 +27,7 @@ bool lag_outweighs(const ChangeCost& cost, const Result& before, const Result& a
 // One kind of wait often turns into another. The new wait counts only if it is as long as the symptom's wait was.
 bool delay_outweighs(const ChangeCost& cost, const Symptom& symptom) {
   const bool both_are_times = is_time(cost.kind) && is_time(symptom.kind);
-  return both_are_times && cost_more_than_doubles(cost) && cost.after >= symptom.baseline;
+  return both_are_times && cost_more_than_doubles(cost) && cost.after >= symptom.original_amount;
 }
 
 // Retention does no harm if it deletes only records that all groups have consumed. The groups then skip no more

@@ -55,7 +55,7 @@ struct Symptom {
 
   // The class Reruns adds these.
   RerunMetric metric{};
-  std::int64_t baseline = 0;              // the value of `metric` in the original run
+  std::int64_t original_amount = 0;       // the value of `metric` in the original run
   bool counts_processing = false;         // `metric` counts records that are processed again, not all redeliveries
   Instant first_fault = kNever;           // the time of the first fault that `finding` blames
   std::set<std::string> fault_targets{};  // describes the hosts that the faults hit, to compare them across reruns

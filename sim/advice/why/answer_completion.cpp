@@ -74,9 +74,9 @@ class AnswerCompletion {
     const bool has_budget = !question_.extra_seeds && !question_.is_complete;
     if (has_budget) set_budget(reruns);
 
-    const bool can_measure_symptom = begin_reruns(reruns, answer_.finding);
+    const bool can_measure_symptom = begin_reruns_and_choose_metric(reruns, answer_.finding);
     answer_.is_unmeasured = !can_measure_symptom;
-    answer_.symptom = reruns.symptom;  // begin_reruns() has added the metric to this copy
+    answer_.symptom = reruns.symptom;  // begin_reruns_and_choose_metric() has added the metric to this copy
     if (!can_measure_symptom) {
       report_evidence();
       return;

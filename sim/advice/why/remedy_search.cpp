@@ -1,4 +1,4 @@
-// begin_reruns() starts the first reruns early, and find_remedies() then runs the search.
+// begin_reruns_and_choose_metric() starts the first reruns early, and find_remedies() then runs the search.
 //
 // A fix is a change that removes the symptom without weakening a guarantee. The search asks for three grades of fix:
 // - A design fix corrects the design (ChangePriority::first).
@@ -204,7 +204,7 @@ class RemedySearch {
 
 }  // namespace
 
-bool begin_reruns(Reruns& reruns, const Finding& finding) {
+bool begin_reruns_and_choose_metric(Reruns& reruns, const Finding& finding) {
   reruns.prefetch(likely_first_reruns(reruns, finding));  // starts the reruns on idle threads, and does not wait
   if (!reruns.symptom.metric) reruns.choose_metric();
   return reruns.symptom.expectation || reruns.symptom.metric;

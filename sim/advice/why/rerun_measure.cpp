@@ -21,7 +21,7 @@ bool measures_figure(const RerunMetric& metric, const FigureValue& figure) {
 const FigureRow* summary_row_of_metric(const Result& result, const Symptom& symptom) {
   const FigureRow* row = nullptr;
   for (const FigureValue& figure : figure_values(result)) {
-    const bool has_same_value = figure.client == symptom.client && figure.amount == symptom.baseline;
+    const bool has_same_value = figure.client == symptom.client && figure.amount == symptom.original_amount;
     if (has_same_value && measures_figure(symptom.metric, figure)) row = &row_of(figure.figure);
   }
   return row;
@@ -34,7 +34,7 @@ bool headline_states_metric(const Answer& answer) {
   const bool measures_processing = symptom.metric.name == "time_to_processed";
   const bool finding_is_about_processing = answer.finding.type() == FindingType::processed_late;
   if (measures_processing && !finding_is_about_processing) return false;
-  const Message measured = amount_message(symptom.kind, symptom.baseline);
+  const Message measured = amount_message(symptom.kind, symptom.original_amount);
   const Message stated = amount_message(symptom.kind, answer.amount);
   return measured.full_key() == stated.full_key();  // compares the amounts at their printed precision
 }
@@ -44,7 +44,7 @@ bool headline_states_metric(const Answer& answer) {
 Message rerun_measure_note(const Result& result, const Answer& answer) {
   const Symptom& symptom = answer.symptom;
   if (symptom.expectation || !symptom.metric || headline_states_metric(answer)) return {};
-  const Message value = amount_message(symptom.kind, symptom.baseline);
+  const Message value = amount_message(symptom.kind, symptom.original_amount);
   // The note uses the label of the summary if there is one, and otherwise the expression of the metric.
   const FigureRow* row = summary_row_of_metric(result, symptom);
   if (row == nullptr)

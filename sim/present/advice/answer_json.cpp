@@ -26,7 +26,7 @@ void write_amount(JsonWriter& json, const char* key, SymptomKind kind, std::int6
     json.field(key, amount);
 }
 
-void write_cost(JsonWriter& json, const char* key, const ProducerCost& cost) {
+void write_cost(JsonWriter& json, const char* key, const ProducerPerformance& cost) {
   json.key(key).record({{"produce_p99_s", JsonText{seconds_text(cost.latency)}},
                         {"longest_silence_s", JsonText{seconds_text(cost.longest_outage)}}});
 }
@@ -116,7 +116,7 @@ std::string answer_json(const Answer& answer) {
   write_amount(json, "amount", answer.symptom.kind, answer.amount);
   write_figure(json, answer.figure);
   json.field("metric", answer.symptom.metric.expression());
-  write_amount(json, "baseline", answer.symptom.kind, answer.symptom.baseline);
+  write_amount(json, "baseline", answer.symptom.kind, answer.symptom.original_amount);
   json.field("cause", id_of(answer.finding.explanation.cause));
   write_message(json, "headline", answer.headline);
   json.key("says").list(answer.causes(true), [&](const std::string& line) { json.string(line); });

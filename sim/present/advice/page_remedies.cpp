@@ -22,7 +22,7 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     const SymptomKind kind = symptom.kind;
     std::vector<Remedy> remedies;
     std::vector<std::string> needed;
-    if (begin_reruns(reruns, answer.finding)) {
+    if (begin_reruns_and_choose_metric(reruns, answer.finding)) {
       needed = test_blame(reruns, answer.finding).needed;
       remedies = find_remedies(reruns, answer.finding);
     }

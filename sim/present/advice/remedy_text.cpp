@@ -79,13 +79,13 @@ class OutcomeWords {
   // Adds the values without and with the change: those of the expectation, or else those of the metric.
   Message with_values(Message message) const {
     if (is_checked_)
-      return message.set({"before", effect_.expectation_baseline}).set({"value", effect_.expectation_value});
-    return message.set({"before", amount_message(kind_, effect_.baseline)}).set({"value", left()});
+      return message.set({"before", effect_.original_expectation_value}).set({"value", effect_.expectation_value});
+    return message.set({"before", amount_message(kind_, effect_.original_amount)}).set({"value", left()});
   }
 
   // What the change does with the original seed, if it removes the symptom there.
   Message gain() const {
-    if (!is_checked_ && effect_.baseline == 0) return {"fix.passes"};
+    if (!is_checked_ && effect_.original_amount == 0) return {"fix.passes"};
     const bool is_gone = effect_.remaining == 0 && !remedy_.helps_by_chance();
     return with_values({is_checked_ ? "fix.passes" : is_gone ? "fix.prevents" : "fix.reduces"}).set({"left", left()});
   }

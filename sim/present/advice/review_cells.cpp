@@ -212,7 +212,7 @@ std::vector<DesignCell> column_verdicts(const DesignReview& review) {
                              : goal.kind == ReviewGoal::Kind::order    ? "reorders records"
                              : goal.is_about_recovery()                ? "recovers too late"
                                                                        : "fails \"" + goal.label + "\"";
-    const bool is_harm = goal.kind < ReviewGoal::Kind::recovery;
+    const bool is_harm = goal.is_default_about_records();
     lines.push_back(
         {is_harm ? DesignCell::Kind::wrong : DesignCell::Kind::late, text + " in " + std::to_string(failed)});
   }

@@ -75,7 +75,7 @@ bool are_about_records(const std::vector<Expression>& metrics) {
   return !metrics.empty() && std::ranges::all_of(metrics, counts_records);
 }
 
-bool need_recovery_time(const std::vector<Expression>& metrics) {
+bool include_recovery_time(const std::vector<Expression>& metrics) {
   return std::ranges::any_of(metrics, [](const Expression& metric) {
     return measures(metric, Figure::recovery) || measures(metric, Figure::step_recovery);
   });

@@ -17,7 +17,7 @@ std::vector<Expression> metrics_of(const Line* line);
 /// rate or a lag is no such metric.
 bool are_about_records(const std::vector<Expression>& metrics);
 /// Whether one of the metrics is a recovery time.
-bool need_recovery_time(const std::vector<Expression>& metrics);
+bool include_recovery_time(const std::vector<Expression>& metrics);
 
 /// One item of `expect`: a line, or alternatives under `any`.
 struct GoalCondition {

@@ -58,7 +58,7 @@ ReviewFault read_standard_fault(const std::string& name, const Node& keys) {
                     .after = fixed_time(keys.find("after")).value_or(Duration{}),
                     .backlog = fixed_time(keys.find("backlog")),
                     .timeline = required("timeline"),
-                    .tries_each_step = is_true("each_step"),
+                    .crashes_at_each_work_step = is_true("each_step"),
                     .is_double = is_true("double")};
   if (const Node* needs = keys.find("needs")) {
     INVARIANT(needs->kind == Node::Kind::list, "the needs of a standard fault are a list");

@@ -64,7 +64,7 @@ struct ReviewFault {
   /// A list of timeline entries. In a standard fault, `at` counts from the begin of the fault, and placeholders such as
   /// "$leader" stand for the target.
   Node timeline{};
-  bool tries_each_step = false;  // further runs crash the member at each step of its work on a record
+  bool crashes_at_each_work_step = false;  // further runs crash the member at each step of its work on a record
   bool may_miss_topics = false;  // the target is one broker or one zone, so a run may leave a topic unaffected
   bool is_double = false;        // the row has two faults at once, so only its harm to records is judged
 

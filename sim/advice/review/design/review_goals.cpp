@@ -17,7 +17,7 @@ bool is_judged_under(const ReviewGoal& goal, const GoalCondition& condition, con
   // A row with two faults judges only the harm to records.
   if (fault.is_double) return goal.harm().has_value() || are_about_records(condition.metrics);
   // A run without a fault has no recovery time.
-  if (fault.kind == ReviewFault::Kind::none) return !need_recovery_time(condition.metrics);
+  if (fault.kind == ReviewFault::Kind::none) return !include_recovery_time(condition.metrics);
   return true;
 }
 

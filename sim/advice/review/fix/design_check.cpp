@@ -90,8 +90,7 @@ std::uint64_t DesignCheck::further_seed_count() const {
   constexpr std::int64_t kMostBatchesOfAllSeeds = 200'000;
   const auto& [first_cycle, baselines] = *trials_.original().baselines.begin();
   std::int64_t batches_per_run = 0;
-  for (const ObservedWork& producer : baselines.front().work.producers)
-    batches_per_run += producer.records;  // for a producer, this member counts batches
+  for (const ObservedWork& producer : baselines.front().work.producers) batches_per_run += producer.records_or_batches;
   const std::int64_t affordable = kMostBatchesOfAllSeeds / std::max<std::int64_t>(batches_per_run, 1);
   return std::min(kUsualFurtherSeedCount, static_cast<std::uint64_t>(affordable));
 }

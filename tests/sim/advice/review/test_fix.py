@@ -44,6 +44,7 @@ def keys(fix):
     ([], ["members=1", "process=150ms"], ["members"]),
     (["zone"], ["cluster.racks=[a]", "controllers=3"], ["racks"]),
 ])
+@pytest.mark.sampled(4)
 def test_the_changes_meet_the_goals_and_each_one_is_needed(folder, faults, sets, settings):
     text = design(*faults)
     fix = fix_of(folder, text, *sets)

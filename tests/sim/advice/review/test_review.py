@@ -284,6 +284,7 @@ def test_all_outputs_have_the_same_cells(folder):
     assert [float(line["value"]) for line in table if line["kind"] == "figure"] == [one["value"] for one in figures]
 
 
+@pytest.mark.soak
 def test_an_interrupt_prints_the_finished_rows(folder):
     (folder.path / "s.yaml").write_text(SAFE + "review:\n  faults:\n    Endless: [{ crash: broker 1, for: 1000h }]\n")
     with subprocess.Popen(["kafkasim", "review", "s.yaml", "--json"], cwd=folder.path, stdout=subprocess.PIPE) as child:

@@ -69,7 +69,7 @@ struct Search {
     };
     const Result before = scripted_run(*scenario, kHarm).result;
     Reruns reruns{plan, scenario, before, {.kind = finding.kind, .client = "p", .finding = finding}};
-    REQUIRE(begin_reruns(reruns, finding));
+    REQUIRE(begin_reruns_and_choose_metric(reruns, finding));
     remedies = find_remedies(reruns, finding);
   }
 

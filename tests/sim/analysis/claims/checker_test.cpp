@@ -150,7 +150,7 @@ TEST_CASE("a rerun shows that a fault during a wait had no effect on it", "[anal
   finding.entries.insert(1);
   const auto outage = [](const Result& run) { return run.total["outage"]; };
   const EntryReruns reruns = [&](const std::vector<EntrySet>& removals) {
-    std::vector<EntryTrial> trials;
+    std::vector<RemovalOutcome> trials;
     for (const EntrySet& removal : removals)
       trials.emplace_back().remaining = outage(*run_scenario(without_entries(*scenario, removal), {}));
     return trials;
