@@ -40,6 +40,10 @@ bool uses_placeholder(const Node& node, std::string_view word) {
 }
 
 ReviewFault read_standard_fault(const std::string& name, const Node& keys) {
+  constexpr std::string_view kKeysOfFault[] = {"label",   "section",   "short", "meets",  "after",
+                                               "backlog", "each_step", "needs", "double", "timeline"};
+  for (const Field& field : keys.fields)
+    INVARIANT(std::ranges::contains(kKeysOfFault, field.key), "a standard fault has only known keys");
   const auto required = [&](const char* key) -> const Node& {
     const Node* value = keys.find(key);
     INVARIANT(value != nullptr, "a standard fault has each required key");
