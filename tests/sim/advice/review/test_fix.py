@@ -44,7 +44,7 @@ def keys(fix):
     ([], ["members=1", "process=150ms"], ["members"]),
     (["zone"], ["cluster.racks=[a]", "controllers=3"], ["racks"]),
 ])
-@pytest.mark.sampled(4)
+@pytest.mark.soak
 def test_the_changes_meet_the_goals_and_each_one_is_needed(folder, faults, sets, settings):
     text = design(*faults)
     fix = fix_of(folder, text, *sets)
@@ -59,6 +59,7 @@ def test_the_changes_meet_the_goals_and_each_one_is_needed(folder, faults, sets,
         assert folder.review(*sets, *others, text=text, more=["--seeds", "6"])["verdict"] == "fail"
 
 
+@pytest.mark.soak
 def test_an_own_goal_gets_the_value_that_meets_it(folder):
     text = design("member-crash", goals="{ recovery: recovery(billing) < 10s }")
     fix = fix_of(folder, text, "session.timeout.ms=45000")
@@ -67,6 +68,7 @@ def test_an_own_goal_gets_the_value_that_meets_it(folder):
     assert "rebalance" in effects["session.timeout.ms=6000"]  # the risk of a short session
 
 
+@pytest.mark.soak
 def test_a_goal_that_no_change_meets_is_named(folder):
     text = design("dropped-acks", goals='{ Fast: { none: "time_to_processed(billing, p99) < 1ms" } }')
     fix = fix_of(folder, text, "enable.idempotence=false")

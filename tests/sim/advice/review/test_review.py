@@ -89,6 +89,7 @@ def test_a_safe_design_passes_each_standard_fault(folder):
     ("last-copy", "missing", ["cluster.brokers=6", "topics.audit={}", "producers.log={ topic: audit, rate: 1/s }"], []),
     ("slow-then-crash", "missing", ["consumers.mail={ topics: [orders], process: 1ms, commit: before }"], []),
 ])
+@pytest.mark.sampled(2)
 def test_an_unsafe_design_fails_its_row_and_its_repair_passes(folder, fault, goal, unsafe, repair):
     assert goal in failed_goals(rows(folder.review(*unsafe, only=[fault]))[fault])
     assert rows(folder.review(*repair, only=[fault]))[fault]["verdict"] == "pass"
@@ -129,6 +130,7 @@ def test_only_retry_topics_make_the_order_between_topics_a_harm(folder):
     assert "order" in failed_goals(rows(folder.review("topics.more={}", retries, "key=uniform(2)", only=[]))["none"])
 
 
+@pytest.mark.soak
 def test_why_confirms_a_repair_that_shortens_the_run(folder):
     done = folder.run("why", "s.yaml", "failed", "--set", "orders.min.insync.replicas=3", "--fault", "broker-gone",
                       "--seeds", "1", "--json")

@@ -263,7 +263,7 @@ expect: [processed(pool) == acked(app)]
     ["cluster.network.clients=+10ms", "rate=100/s", "process=1ms", "producers.shop.transaction={ every: 100ms }",
      "producers.shop.config.transactional.id=tx", "isolation.level=read_committed"],
 ])
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(4)
 def test_the_start_and_the_end_cause_no_harm(folder, sets):
     found = rows(folder.review(*sets, only=["broker-freeze"]))
     assert [(found[name]["verdict"], found[name]["columns"]["harm"]) for name in ("none", "broker-freeze")] == [
