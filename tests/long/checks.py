@@ -194,6 +194,8 @@ ROTATION = [
                      *EXPLAIN, "--overlapping"),
     Check("focus", "focused runs against the full runs of random scenarios",
           lambda seed: script("tests/commands/focus/compare", PROGRAM, "--random", seeds(12, seed)[1])),
+    Check("scale", "the review of a random design on its scale model and at full size",
+          lambda seed: script("tests/sim/advice/review/compare_scales", PROGRAM, "--jobs", "1", "--random", str(seed))),
     Check("requests", "random requests of real clients", lambda seed: requests(20, seed)),
     fuzzer("requests"),
     Check("answers", "a lesson's question has one right answer for seeds 2 to 20",

@@ -1,5 +1,6 @@
 kafkasim_unit_tests(sim
   advice/fixes/fix_table_test.cpp advice/reruns/prefix_snapshot_test.cpp advice/review/fix_search_test.cpp
+  advice/review/scale_model_test.cpp
   advice/why/answer_test.cpp advice/why/remedy_search_test.cpp analysis/causes/causes_test.cpp
   analysis/causes/steps_test.cpp analysis/claims/checker_test.cpp analysis/claims/claim_corpus.cpp
   analysis/claims/false_sentences_test.cpp analysis/problems/problems_test.cpp

@@ -128,6 +128,9 @@ FaultRun run_fault(const Scenario& variant, std::uint64_t seed, const JudgedGoal
                .warnings = result->warnings,
                .idle_entries = idle_entries(variant, *result),
                .aborted_unsent = aborted_unsent(variant, *result)};
+  for (const ExpectationResult& check : result->expectations)
+    for (const std::size_t goal : goals_of_check(variant, goals, check))
+      run.checks.push_back({.goal = goal, .condition = check.condition, .measured = check.measured});
   // A run without an explanation does not measure the parts of the latency.
   if (!explains) std::erase_if(run.figures, is_latency_breakdown);
   return run;

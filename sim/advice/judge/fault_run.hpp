@@ -40,6 +40,13 @@ struct FailedCondition {
   std::shared_ptr<const Line> parsed{};  // the parsed `condition`; null for a default goal and for alternatives
 };
 
+/// An expectation of a run with its value, whether it holds or not.
+struct MeasuredCheck {
+  std::size_t goal = 0;
+  std::shared_ptr<const Line> condition{};  // null for alternatives
+  Value measured{};                         // of the condition's left side
+};
+
 struct FaultRun {
   bool is_finished = false;   // false if JudgeHost::go_on has stopped the run
   bool is_explained = false;  // the run has looked for the causes of its failures
@@ -52,6 +59,7 @@ struct FaultRun {
   std::set<std::size_t> idle_entries{};  // the entries of the timeline that should disturb the run, and do not
   /// For each transactional producer, the failed records that an abort removed before they were sent.
   std::map<std::string, std::int64_t> aborted_unsent{};
+  std::vector<MeasuredCheck> checks{};
 };
 
 /// Says to which goal each expectation of a scenario belongs.

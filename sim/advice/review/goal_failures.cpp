@@ -57,7 +57,7 @@ void judge_figures(std::span<const ReviewGoal> goals, const ReviewFault& fault, 
     if (value == nullptr) continue;
     run.failures.push_back({.goal = goal,
                             .condition = figure_call(value->figure, value->client),
-                            .measured = figure_message(*value).sentence(),
+                            .measured = figure_message(*value).set({"amount", reviewed_amount_text(*value)}).sentence(),
                             .cause = ""});
   }
   for (ReviewedHarm& harm : harms) harm.is_accepted = is_harm_accepted(harm, goals, run);

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "sim/advice/review/goal_failures.hpp"
+#include "sim/advice/review/scale/model_results.hpp"
 #include "sim/advice/review/usual_harms.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/run/expect/condition.hpp"
@@ -85,7 +86,7 @@ Scenario load_plan(const RowRequest& request, const FaultPlan& plan) {
   for (Scenario& scenario : loaded.scenarios) {
     if (scenario.variant != variant) continue;
     check_conditions(scenario, loaded.diagnostics);
-    if (!has_errors(loaded.diagnostics)) return std::move(scenario);
+    if (!has_errors(loaded.diagnostics)) return scaled(std::move(scenario), request.scale);
   }
   throw OutputError{plan_error_text(request, loaded.diagnostics)};
 }
@@ -100,7 +101,8 @@ void PlanRunner::ignore_records_skipped_in(ReviewedRun cold_start) {
 
 ReviewedRun PlanRunner::run(FaultPlan plan, EventObserver* observer) const {
   // A plan that is not run counts as finished too, so that its row is not pending.
-  ReviewedRun reviewed{.outcome = {.is_finished = true, .seed = request_.seed}, .plan = std::move(plan)};
+  ReviewedRun reviewed{
+      .outcome = {.is_finished = true, .seed = request_.seed}, .plan = std::move(plan), .scale = request_.scale};
   if (reviewed.plan.changes.empty()) return reviewed;
   Scenario scenario;
   try {
@@ -116,7 +118,10 @@ ReviewedRun PlanRunner::run(FaultPlan plan, EventObserver* observer) const {
     return reviewed;
   }
   reviewed.was_run = true;
+  const bool is_model = !request_.scale.is_full_size();
+  if (is_model) estimate_full_size(request_.scale, reviewed.outcome);
   judge(scenario, reviewed);
+  if (is_model) reviewed.doubts = doubts_about(request_.design, request_.requested_fault(), scenario, reviewed);
   return reviewed;
 }
 

@@ -20,11 +20,13 @@ struct RowRequest {
   /// The search for a fix has proposed this design. If the design cannot run, the run is marked as not tested, and
   /// nothing is thrown.
   bool is_trial = false;
+  ScaleModel scale{};
 
   const ReviewFault& requested_fault() const { return design.faults[fault]; }
 };
 
-/// The design's scenario with the changes of the plan. Throws OutputError if that scenario has an error.
+/// The design's scenario with the changes of the plan, at the scale of the request. The plan has the values of the full
+/// size. Throws OutputError if that scenario has an error.
 Scenario load_plan(const RowRequest& request, const FaultPlan& plan);
 
 class PlanRunner {

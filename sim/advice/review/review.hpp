@@ -2,6 +2,7 @@
 // then search for changes that meet the goals.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -13,9 +14,10 @@
 namespace kafkasim::sim {
 
 struct ReviewChoice {
-  std::optional<SeedRange> seeds{};  // the default is 1 to Design::default_seed_count
-  std::string fault{};               // run only this row and the one without a fault; empty means all
-  bool searches_fix = false;         // search for changes that meet the goals; the review must have one design
+  std::optional<SeedRange> seeds{};     // the default is 1 to Design::default_seed_count
+  std::string fault{};                  // run only this row and the one without a fault; empty means all
+  bool searches_fix = false;            // search for changes that meet the goals; the review must have one design
+  std::optional<std::int64_t> scale{};  // the highest factor of a scale model; by default the design decides
 };
 
 struct ReviewOutcome {
@@ -24,10 +26,15 @@ struct ReviewOutcome {
   std::optional<RunStopped> stop{};  // set if the host has stopped the work; the review then has the finished rows
 };
 
-/// `pending` comes from prepare_review(). `rows_are_known` is called with the finished table before the search for a
-/// fix, which can take many times as long. Throws OutputError for an unknown fault, and for an invalid fault or goal
+/// Functions that a review calls before its long steps. Each one can be empty.
+struct ReviewListener {
+  std::function<void(const Review&)> scales_are_known{};  // before the rows
+  std::function<void(const Review&)> rows_are_known{};    // before the search for a fix
+};
+
+/// `pending` comes from prepare_review(). Throws OutputError for an unknown fault, and for an invalid fault or goal
 /// under the key `review`.
 ReviewOutcome run_review(Review pending, const ReviewChoice& choice, const JudgeHost& host,
-                         const std::function<void(const Review&)>& rows_are_known = {});
+                         const ReviewListener& listener = {});
 
 }  // namespace kafkasim::sim

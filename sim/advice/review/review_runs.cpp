@@ -9,6 +9,7 @@
 #include "sim/advice/review/fault_plan.hpp"
 #include "sim/advice/review/plan_runner.hpp"
 #include "sim/advice/review/row_runner.hpp"
+#include "sim/advice/review/scale/full_size_repeats.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/literals/hints.hpp"
@@ -31,49 +32,113 @@ CyclePosition cycle_position_of(const WantedRun& wanted) {
   return {.number = earlier_seeds / length, .index = static_cast<std::size_t>(earlier_seeds % length)};
 }
 
+struct ScaledRun {
+  WantedRun run;
+  ScaleModel scale;
+};
+
+ScaledRun at_scale_of_row(const WantedRun& run) { return {run, design_review_of(run).scale.of_row(run.id.fault)}; }
+
 // The baselines from the first seed of the run's cycle to the run's own seed. DesignReview::baselines must have the
 // cycle.
-std::span<Baseline> baselines_up_to(const WantedRun& wanted) {
-  const CyclePosition position = cycle_position_of(wanted);
-  return std::span{design_review_of(wanted).baselines.at(position.number)}.first(position.index + 1);
+std::span<Baseline> baselines_up_to(const ScaledRun& wanted) {
+  const CyclePosition position = cycle_position_of(wanted.run);
+  BaselineCycles& cycles = design_review_of(wanted.run).baselines.at(wanted.scale);
+  return std::span{cycles.at(position.number)}.first(position.index + 1);
 }
 
-Baseline& baseline_of_seed(const WantedRun& wanted) { return baselines_up_to(wanted).back(); }
+Baseline& baseline_of_seed(const ScaledRun& wanted) { return baselines_up_to(wanted).back(); }
 
-RowRequest request_of(const WantedRun& wanted) {
-  return {.source = wanted.review->source,
-          .design = design_review_of(wanted).design,
-          .fault = wanted.id.fault,
-          .seed = wanted.id.seed,
-          .is_trial = wanted.review->is_trial};
+RowRequest request_of(const ScaledRun& wanted) {
+  const WantedRun& run = wanted.run;
+  return {.source = run.review->source,
+          .design = design_review_of(run).design,
+          .fault = run.id.fault,
+          .seed = run.id.seed,
+          .is_trial = run.review->is_trial,
+          .scale = wanted.scale};
 }
 
 // Adds empty baselines for the run's cycle, so that parallel runs can store theirs without changing a container.
-void reserve_cycle(const WantedRun& wanted) {
-  DesignReview& reviewed = design_review_of(wanted);
-  reviewed.baselines[cycle_position_of(wanted).number].resize(static_cast<std::size_t>(reviewed.design.cycle_length));
+void reserve_cycle(const ScaledRun& wanted) {
+  DesignReview& reviewed = design_review_of(wanted.run);
+  reviewed.baselines[wanted.scale][cycle_position_of(wanted.run).number].resize(
+      static_cast<std::size_t>(reviewed.design.cycle_length));
 }
 
 // Runs the baselines that the wanted runs need and the review lacks. A run avoids the targets of the earlier seeds of
 // its cycle, so the baselines of those seeds are needed too.
-void run_baselines(const std::vector<WantedRun>& wanted, const JudgeHost& host) {
-  std::vector<WantedRun> missing;
+void run_baselines(const std::vector<ScaledRun>& wanted, const JudgeHost& host) {
+  std::vector<ScaledRun> missing;
   std::set<const Baseline*> already_listed;
-  for (const WantedRun& run : wanted) {
-    reserve_cycle(run);
-    const std::size_t last_index = cycle_position_of(run).index;
-    const std::uint64_t first_seed = run.id.seed - last_index;
+  for (const ScaledRun& with_fault : wanted) {
+    reserve_cycle(with_fault);
+    const std::size_t last_index = cycle_position_of(with_fault.run).index;
+    const std::uint64_t first_seed = with_fault.run.id.seed - last_index;
     for (std::size_t index = 0; index <= last_index; ++index) {
-      const WantedRun without_fault{
-          .review = run.review, .design = run.design, .id = {.fault = kRowWithoutFault, .seed = first_seed + index}};
+      ScaledRun without_fault = with_fault;
+      without_fault.run.id = {.fault = kRowWithoutFault, .seed = first_seed + index};
       const Baseline& baseline = baseline_of_seed(without_fault);
       if (baseline.run.outcome.is_finished || already_listed.contains(&baseline)) continue;
       already_listed.insert(&baseline);
-      missing.push_back(without_fault);
+      missing.push_back(std::move(without_fault));
     }
   }
   host.for_each(missing.size(),
                 [&](std::size_t i) { baseline_of_seed(missing[i]) = run_baseline(request_of(missing[i]), host); });
+}
+
+// A model has no latency, and its lag without a fault is only a few records. The control has both.
+ReviewedRun run_of_row_without_fault(const ScaledRun& wanted) {
+  const DesignReview& reviewed = design_review_of(wanted.run);
+  ReviewedRun run = judge_baseline(reviewed.design, baseline_of_seed(wanted));
+  if (wanted.scale.is_full_size() || reviewed.scale.control_figures.empty()) return run;
+  std::vector<FigureValue>& figures = run.outcome.figures;
+  if (!run.fails_any_goal())
+    std::erase_if(figures, [](const FigureValue& value) { return value.figure == Figure::peak_lag; });
+  for (const FigureValue& value : reviewed.scale.control_figures)
+    if (value.figure != Figure::peak_lag || !run.fails_any_goal()) figures.push_back(value);
+  return run;
+}
+
+// Adds the runs to their reviews, or replaces them there.
+void run_at_scales(const std::vector<ScaledRun>& wanted, const JudgeHost& host) {
+  run_baselines(wanted, host);
+  std::vector<const ScaledRun*> with_fault;
+  for (const ScaledRun& scaled_run : wanted) {
+    // The entry is added now, so that the parallel runs do not change the map.
+    ReviewedRun& entry = design_review_of(scaled_run.run).runs[scaled_run.run.id];
+    if (scaled_run.run.id.has_fault())
+      with_fault.push_back(&scaled_run);
+    else
+      entry = run_of_row_without_fault(scaled_run);
+  }
+  host.for_each(with_fault.size(), [&](std::size_t i) {
+    const ScaledRun& next = *with_fault[i];
+    design_review_of(next.run).runs.at(next.run.id) = run_with_fault(request_of(next), baselines_up_to(next), host);
+  });
+}
+
+// One run of each row that needs the full size. If that run fails, the others of its row may no longer need it.
+std::vector<ScaledRun> next_repeats(const std::vector<WantedRun>& wanted) {
+  std::vector<ScaledRun> repeats;
+  std::set<std::pair<const DesignReview*, std::size_t>> rows;
+  for (const WantedRun& run : wanted) {
+    const DesignReview& reviewed = design_review_of(run);
+    if (needs_full_size(reviewed, run.id) && rows.emplace(&reviewed, run.id.fault).second)
+      repeats.push_back({run, ScaleModel{}});
+  }
+  return repeats;
+}
+
+// The row of a run that still needs the full size is pending.
+void forget_undecided_runs(Review& review) {
+  for (DesignReview& reviewed : review.designs) {
+    std::vector<RunId> undecided;
+    for (const auto& [id, run] : reviewed.runs)
+      if (needs_full_size(reviewed, id)) undecided.push_back(id);
+    for (const RunId id : undecided) reviewed.runs.erase(id);
+  }
 }
 
 SeedRange seeds_or_default(std::optional<SeedRange> seeds, const Design& design) {
@@ -123,26 +188,20 @@ void check_own_faults(const Review& review) {
 }
 
 void run_wanted(const std::vector<WantedRun>& wanted, const JudgeHost& host) {
-  run_baselines(wanted, host);
-  std::vector<WantedRun> missing;
+  std::vector<ScaledRun> missing;
+  std::set<std::pair<const DesignReview*, RunId>> already_listed;
   for (const WantedRun& run : wanted) {
-    DesignReview& reviewed = design_review_of(run);
-    if (reviewed.runs.contains(run.id)) continue;
-    // The entry is added now, so that the parallel runs do not change the map.
-    ReviewedRun& entry = reviewed.runs[run.id];
-    if (run.id.has_fault())
-      missing.push_back(run);
-    else
-      entry = judge_baseline(reviewed.design, baseline_of_seed(run));
+    const DesignReview& reviewed = design_review_of(run);
+    if (!reviewed.runs.contains(run.id) && already_listed.emplace(&reviewed, run.id).second)
+      missing.push_back(at_scale_of_row(run));
   }
-  host.for_each(missing.size(), [&](std::size_t i) {
-    const WantedRun& run = missing[i];
-    design_review_of(run).runs.at(run.id) = run_with_fault(request_of(run), baselines_up_to(run), host);
-  });
+  run_at_scales(missing, host);
+  for (auto repeats = next_repeats(wanted); !repeats.empty(); repeats = next_repeats(wanted))
+    run_at_scales(repeats, host);
 }
 
 Scenario scenario_of_run(const WantedRun& run) {
-  Scenario scenario = load_plan(request_of(run), plan_of_run(run));
+  Scenario scenario = load_plan(request_of({run, ScaleModel{}}), plan_of_run(run));
   scenario.seed = run.id.seed;
   return scenario;
 }
@@ -150,7 +209,8 @@ Scenario scenario_of_run(const WantedRun& run) {
 FaultPlan plan_of_run(const WantedRun& wanted) {
   const DesignReview& reviewed = design_review_of(wanted);
   if (const auto run = reviewed.runs.find(wanted.id); run != reviewed.runs.end()) return run->second.plan;
-  return plan_from_baselines(request_of(wanted), baselines_up_to(wanted));
+  const ScaledRun scaled_run = at_scale_of_row(wanted);
+  return plan_from_baselines(request_of(scaled_run), baselines_up_to(scaled_run));
 }
 
 void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string& only_fault, const JudgeHost& host) {
@@ -161,6 +221,7 @@ void run_rows(Review& review, std::optional<SeedRange> seeds, const std::string&
   try {
     run_wanted(wanted, host);
   } catch (...) {
+    forget_undecided_runs(review);
     fill_table();
     throw;
   }

@@ -25,10 +25,10 @@ struct WantedRun {
   RunId id;
 };
 /// Runs the wanted runs that DesignReview::runs lacks, in parallel, and adds them. The baselines that they need run
-/// first.
+/// first. Each run has the scale of its row, and is repeated at full size if a model cannot decide it.
 void run_wanted(const std::vector<WantedRun>& wanted, const JudgeHost& host);
 
-/// The scenario of a finished run, with its fault and its seed.
+/// The scenario of a finished run, with its fault and its seed, at full size.
 Scenario scenario_of_run(const WantedRun& run);
 
 /// The plan of a run whose baselines exist. Some faults are tried with several plans, such as a member's crash at

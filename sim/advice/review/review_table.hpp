@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/advice/review/baseline.hpp"
+#include "sim/advice/review/scale/design_scale.hpp"
 
 namespace kafkasim::sim {
 
@@ -49,13 +50,17 @@ struct ReviewRow {
   const ReviewedRun* worst_run() const;
 };
 
+/// The seeds form cycles of Design::cycle_length seeds, and the key is the cycle's number. With cycles of 3 seeds, the
+/// key 0 has the seeds 1 to 3, and the key 1 has the seeds 4 to 6.
+using BaselineCycles = std::map<std::uint64_t, std::vector<Baseline>>;
+
 struct DesignReview {
   Design design;
   std::vector<ReviewRow> rows{};        // one for each of design.faults
   std::map<RunId, ReviewedRun> runs{};  // all runs that were requested so far
-  /// The runs without a fault. The seeds form cycles of Design::cycle_length seeds, and the key is the cycle's number.
-  /// With cycles of 3 seeds, the key 0 has the seeds 1 to 3, and the key 1 has the seeds 4 to 6.
-  std::map<std::uint64_t, std::vector<Baseline>> baselines{};
+  DesignScale scale{};
+  /// The runs without a fault. A run with a fault needs those of its own scale.
+  std::map<ScaleModel, BaselineCycles> baselines{};
 
   /// Makes the rows from the runs with these seeds. A row that lacks the run of a seed is pending.
   void fill_rows(SeedRange seeds);

@@ -2,12 +2,14 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "sim/advice/judge/fault_run.hpp"
 #include "sim/advice/review/design/record_harms.hpp"
+#include "sim/advice/review/scale/scale_model.hpp"
 #include "sim/scenario/change/change.hpp"
 
 namespace kafkasim::sim {
@@ -35,12 +37,24 @@ struct GoalWarning {
   RunWarning warning;
 };
 
+/// A reason why the verdict of a scale model on a goal may be wrong.
+struct ModelDoubt {
+  enum class Kind : std::uint8_t {
+    near_bound,  // a value is close to the bound of the goal
+    rare_harm,   // the run meets the goal, but the design allows a harm that the few model records can escape
+  };
+  Kind kind = Kind::near_bound;
+  std::size_t goal = 0;  // in Design::goals
+};
+
 struct ReviewedRun {
   FaultRun outcome;
   FaultPlan plan{};                   // with what the run has added to `untested` and `assumption`
   bool was_run = false;               // false if the plan has no changes, or if its scenario cannot run
   std::vector<ReviewedHarm> harms{};  // the harms to records that the fault adds to the run without a fault
   std::vector<GoalWarning> goal_warnings{};
+  ScaleModel scale{};                // the figures of a model are estimates of the full size
+  std::vector<ModelDoubt> doubts{};  // only a model has any
 
   /// The index of the first goal that fails, or SIZE_MAX.
   std::size_t first_failed_goal() const;

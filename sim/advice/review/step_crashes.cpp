@@ -75,6 +75,7 @@ StepResultRank rank_of_step_result(const ReviewedRun& run) {
 ReviewedRun merge_into_worse_run(ReviewedRun kept, ReviewedRun other) {
   if (rank_of_step_result(other) < rank_of_step_result(kept)) std::swap(kept, other);
   kept.harms.append_range(other.harms);
+  kept.doubts.append_range(other.doubts);
   kept.note_untested(other.plan.untested);
   for (FailedCondition& failure : other.outcome.failures) {
     if (kept.fails(failure.goal)) continue;

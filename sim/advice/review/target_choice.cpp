@@ -162,7 +162,8 @@ class TargetChooser {
 
     const ObservedWork* member = pick_instance(&ObservedRun::members, group);
     if (member == nullptr) return note_untested("no member of " + group + " got a record");
-    const Duration usual_time = member->mean_processing_time;
+    // A plan has the values of the full size.
+    const Duration usual_time = member->mean_processing_time / cycle_.back().run.scale.factor_of_client(group);
     if (fault_.has_need(Need::process) && usual_time == Duration{})
       return note_untested(group + " has no processing time; set its key process");
     const Duration stalled_time = std::max<Duration>(kLeastStalledTime, usual_time * kStalledFactor);

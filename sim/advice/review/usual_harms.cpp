@@ -14,6 +14,7 @@ namespace {
 
 // The count of a rare harm varies by chance, so it must be well above the expected count. For example, with 8 usual
 // duplicates and a record ratio of 1, the expected count is 9, and the limit is 2 * 9 + 4 * 3 = 30.
+// The amounts are those that the runs have counted, so they are in the records of a scale model if there is one.
 bool is_clearly_more(std::int64_t amount, std::int64_t usual_amount, double record_ratio) {
   if (usual_amount == 0) return amount > 0;
   constexpr double kLeastIncrease = 2;  // as a multiple of the expected count
@@ -32,7 +33,7 @@ std::int64_t amount_added_by_fault(const FigureValue& harm, const ReviewedRun& u
     if (usual_harm.value.figure != harm.figure || usual_harm.value.client != harm.client) continue;
     // More records overtake a retried one while a group catches up, but the cause remains the retry topic.
     if (harm.figure == Figure::out_of_key_order) return 0;
-    if (!is_clearly_more(added, usual_harm.value.amount, record_ratio)) return 0;
+    if (!is_clearly_more(added / harm.scale, usual_harm.value.amount / harm.scale, record_ratio)) return 0;
     added -= std::llround(static_cast<double>(usual_harm.value.amount) * record_ratio);
   }
   return added;
@@ -47,7 +48,9 @@ bool may_be_raised_by_fault(const Expression& metric, const ReviewedRun& usual, 
   const std::string client = metric_subject(metric);
   const std::int64_t usual_amount = amount_of(usual.outcome.figures, row->figure, client);
   if (usual_amount == 0) return true;
-  return is_clearly_more(amount_of(run.outcome.figures, row->figure, client), usual_amount, record_ratio);
+  const std::int64_t scale = run.scale.factor_of_client(client);
+  return is_clearly_more(amount_of(run.outcome.figures, row->figure, client) / scale, usual_amount / scale,
+                         record_ratio);
 }
 
 // Whether `failure`, which is one of `run`, only repeats a failure of the usual run.

@@ -6,21 +6,14 @@
 
 #include "sim/run/history/history.hpp"
 #include "sim/run/progress/lag_sum.hpp"
+#include "sim/run/world/load.hpp"
+#include "sim/run/world/traffic.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-// Approximates the mean without random numbers. A draw maps a 64-bit number to a duration, so the function divides the
-// range of those numbers into equal steps, and averages the draws at the middle of each step.
-Duration mean_duration(const Distribution& distribution) {
-  constexpr std::uint64_t kQuantiles = 256, kStep = UINT64_MAX / kQuantiles;
-  Duration sum{};
-  for (std::uint64_t i = 0; i < kQuantiles; ++i) sum += distribution.draw_duration(i * kStep + kStep / 2);
-  return sum / static_cast<std::int64_t>(kQuantiles);
-}
 
 // The number of the group's first member that behaves like `member`.
 int application_of(const GroupSpec& group, const MemberSpec& member) {
@@ -51,6 +44,25 @@ void WorkObserver::executing(const World& world, std::uint64_t /*number*/, const
   if (world.now() < next_sample_ || world.now() > end_) return;
   next_sample_ = world.now() + kWaitingSampleInterval;
   sample_waiting_records(world);
+  sample_broker_load(world);
+}
+
+// The meters count from the start of the run, so each sample replaces the previous one.
+void WorkObserver::sample_broker_load(const World& world) {
+  const View view{world};
+  const Instant now = view.now();
+  const auto raise = [&](double& share, Duration busy, std::size_t threads) {
+    const Duration available = std::max<Duration>(now - kStart, 1ns) * static_cast<std::int64_t>(threads);
+    share = std::max(share, static_cast<double>(busy.count()) / static_cast<double>(available.count()));
+  };
+  BrokerLoad& load = run_.busiest_broker = {};
+  for (const Host& host : view.hosts()) {
+    if (host.role != Role::broker || host.network_threads.empty()) continue;
+    raise(load.network_threads, network_threads_busy(host, now), host.network_threads.size());
+    raise(load.io_threads, io_threads_busy(host, now), host.io_threads.free_at.size());
+    raise(load.disk, disk_busy(host, now), 1);
+    raise(load.link, link_busy(view, host.index), 1);
+  }
 }
 
 void WorkObserver::list_machines_and_groups(const World& world) {
@@ -131,7 +143,7 @@ void WorkObserver::poll_returned(const World& world, HostIndex who, const PollRe
   if (work.name.empty()) {
     work = {.name = view.host(who).name,
             .owner = without_instance(view.host(who).name),
-            .mean_processing_time = mean_duration(driver->process),
+            .mean_processing_time = Duration{mean_of_distribution(driver->process)},
             .application = application_of(view.scenario().consumers[driver->group], driver->member)};
   }
   std::int64_t records = 0;

@@ -51,6 +51,11 @@ struct ObservedMachine {
   bool is_voter = false;  // the machine is a voter of the controller quorum, or a ZooKeeper server
 };
 
+/// The shares of the time, from 0 to 1, in which the resources of a broker were busy.
+struct BrokerLoad {
+  double network_threads = 0, io_threads = 0, disk = 0, link = 0;
+};
+
 struct ObservedRun {
   std::vector<ObservedWork> partitions, members, producers;  // only those that had records
   std::vector<ObservedMachine> machines;                     // the brokers, voters and members
@@ -58,6 +63,7 @@ struct ObservedRun {
   /// The groups and producers that fall behind: throughout the last third of the steady traffic, they have more waiting
   /// records than ever in the first third.
   std::vector<std::string> overloaded;
+  BrokerLoad busiest_broker{};  // for each resource, the highest share of any broker until the traffic ends
 };
 
 class WorkObserver final : public EventObserver {
@@ -82,6 +88,7 @@ class WorkObserver final : public EventObserver {
 
   void list_machines_and_groups(const World& world);
   void sample_waiting_records(const World& world);
+  void sample_broker_load(const World& world);
   void note_append(const World& world, HostIndex broker, const LogAppended& appended);
   void note_sent_batch(const World& world, HostIndex producer);
   void add_moment(ObservedWork& work, Instant at) const;

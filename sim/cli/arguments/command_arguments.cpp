@@ -306,6 +306,10 @@ void describe_review(CLI::App& review, Arguments& arguments) {
       "Run each fault with the random seeds from 1 to N, or from A to B. The default is 3, or one for each topic.")
       ->check([](const std::string& text) { return check_seeds(text, kMostReviewSeeds); });
   review.add_flag("--fix", options.fix, "Also search for changes that meet all goals. No file is changed.");
+  add(review, "--scale", "N", options.scale,
+      "Let one simulated record stand for up to N records. 1 is the full size. By default, a large design is scaled.")
+      ->check(check_number)
+      ->check(CLI::Range(1, 1000));
   add_table(review, options.table);
   add(review, "-o,--out", "FILE", options.picture,
       "Also draw the table in this file. Its extension is .png, .svg or .pdf.")

@@ -15,6 +15,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/course/lessons/installed_files.hpp"
+#include "sim/present/advice/review_cells.hpp"
 #include "sim/present/advice/review_json.hpp"
 #include "sim/present/advice/review_markdown.hpp"
 #include "sim/present/advice/review_picture.hpp"
@@ -58,8 +59,13 @@ std::optional<Review> load_review(const RunOptions& options, bool warns, const T
 }
 
 JudgeHost host_with_progress(std::size_t jobs, Progress& progress) {
-  return host_with_threads(jobs,
-                           [&progress](std::size_t done, std::size_t of) { progress.show_bar(done, of, "runs", 0); });
+  JudgeHost host = host_with_threads(
+      jobs, [&progress](std::size_t done, std::size_t of) { progress.show_bar(done, of, "runs", 0); });
+  host.for_each = [&progress, for_each = host.for_each](std::size_t count, const auto& work) {
+    progress.begin_step();
+    for_each(count, work);
+  };
+  return host;
 }
 
 class ReviewCommand {
@@ -102,8 +108,13 @@ class ReviewCommand {
       terminal_.err << review_warning_lines(review);
       print_rows(review);
     };
-    return run_review(std::move(pending), {.seeds = options_.seeds, .searches_fix = options_.fix},
-                      host_with_progress(options_.jobs, progress), print_table);
+    const auto print_scales = [&](const Review& review) {
+      progress.clear();
+      for (const std::string& note : scale_notes(review, options_.scale)) terminal_.err << printable_line(note) << "\n";
+    };
+    return run_review(
+        std::move(pending), {.seeds = options_.seeds, .searches_fix = options_.fix, .scale = options_.scale},
+        host_with_progress(options_.jobs, progress), {.scales_are_known = print_scales, .rows_are_known = print_table});
   }
 
   int finish(const ReviewOutcome& outcome) {
@@ -139,8 +150,8 @@ class ReviewCommand {
   }
 
   std::string review_line(const std::string& file, const Overrides& overrides, std::optional<SeedRange> seeds) const {
-    const std::string words =
-        "kafkasim review" + design_arguments(file, overrides) + variant_options(options_.variants);
+    std::string words = "kafkasim review" + design_arguments(file, overrides) + variant_options(options_.variants);
+    if (options_.scale) words += " --scale " + std::to_string(*options_.scale);
     return seeds ? fmt::format("{} --seeds {}..{}", words, seeds->first, seeds->second) : words;
   }
 

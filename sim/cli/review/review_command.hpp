@@ -17,6 +17,7 @@ struct ReviewOptions {
   std::vector<std::string> variants;
   Overrides overrides;
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds;  // first and last
+  std::optional<std::int64_t> scale;                             // the highest factor of a scale model
   std::size_t jobs = 0;                                          // 0 = all cores
   std::string table;                                             // see TableOutput
   std::string picture;

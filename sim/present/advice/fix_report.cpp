@@ -12,17 +12,19 @@
 namespace kafkasim::sim {
 namespace {
 
-std::int64_t highest_amount(const std::vector<ReviewedRun>& runs, Figure figure) {
-  std::int64_t highest = 0;
+// Its amount is 0 if no run has the figure.
+FigureValue highest_in_runs(const std::vector<ReviewedRun>& runs, Figure figure) {
+  FigureValue highest{.figure = figure};
   for (const ReviewedRun& run : runs)
-    if (const FigureValue* value = highest_value(run.outcome.figures, figure))
-      highest = std::max(highest, value->amount);
+    if (const FigureValue* value = highest_value(run.outcome.figures, figure);
+        value != nullptr && value->amount > highest.amount)
+      highest = *value;
   return highest;
 }
 
 // Such as "recovery time 71 s -> 21 s".
-std::string figure_step(Figure figure, std::int64_t from, std::int64_t to) {
-  return std::string{row_of(figure).label} + " " + amount_text(figure, from) + " -> " + amount_text(figure, to);
+std::string figure_step(const FigureValue& from, const FigureValue& to) {
+  return std::string{row_of(from.figure).label} + " " + reviewed_amount_text(from) + " -> " + reviewed_amount_text(to);
 }
 
 // The harms and the waits of the table that get clearly worse. Without a fault, the latencies are the waits.
@@ -40,10 +42,10 @@ std::string costs_in_row(const ReviewFault& fault, const std::vector<ReviewedRun
   std::vector<std::string> steps;
   for (const Figure figure : figures) {
     const FigureRow& row = row_of(figure);
-    const std::int64_t from = highest_amount(before, figure), to = highest_amount(after, figure);
-    const bool is_dash = has_fault && row.is_time() && Duration{to} < 1s;
-    if (!is_dash && is_clearly_worse(row.why.value_or(SymptomKind::lost), row.is_time(), from, to))
-      steps.push_back(figure_step(figure, from, to));
+    const FigureValue from = highest_in_runs(before, figure), to = highest_in_runs(after, figure);
+    const bool is_dash = has_fault && row.is_time() && Duration{to.amount} < 1s;
+    if (!is_dash && is_clearly_worse(row.why.value_or(SymptomKind::lost), row.is_time(), from.amount, to.amount))
+      steps.push_back(figure_step(from, to));
   }
   return joined(steps, "; ");
 }
@@ -76,9 +78,9 @@ std::string effect_of_change(const Design& design, const PreventedFailure& failu
   if (figure == nullptr || (failed.is_about_recovery() && design.faults[fault].kind == ReviewFault::Kind::none))
     return start + "the goal \"" + failed.label + "\" fails without it";
   if (!failed.is_about_recovery())
-    return start + grouped(figure->amount) + " " + std::string{row_of(figure->figure).word} + " -> 0";
+    return start + reviewed_amount_text(*figure) + " " + std::string{row_of(figure->figure).word} + " -> 0";
   const Figure time = design.faults[fault].has_steps() ? Figure::step_recovery : Figure::recovery;
-  return start + figure_step(time, highest_amount({without}, time), highest_amount({with}, time));
+  return start + figure_step(highest_in_runs({without}, time), highest_in_runs({with}, time));
 }
 
 std::string effect_with_risks(const Design& design, const FoundChange& found, SeedRange seeds) {

@@ -38,8 +38,9 @@ std::string client_suffix(const std::vector<FigureValue>& figures, const FigureV
 // Times above a minute are in seconds too, so that a column is easy to compare.
 std::string wait_text(const FigureValue& value) {
   const Duration time{value.amount};
-  if (value.amount == kNotRecovered || time < 1min) return amount_text(value.figure, value.amount);
+  if (value.amount == kNotRecovered || time < 1min) return reviewed_amount_text(value);
   const std::int64_t seconds = (time + 500ms) / 1s;
+  if (value.is_estimate) return kEstimateMark + grouped(seconds) + " s";
   return seconds == kRecoveryGoal / 1s && time > kRecoveryGoal
              ? fmt::format("{}.{} s", seconds, (time - kRecoveryGoal + 100ms - 1ns) / 100ms)
              : grouped(seconds) + " s";
@@ -89,6 +90,12 @@ std::size_t failed_faults(const GoalRow& goal) {
       std::ranges::count_if(goal.cells, [](const GoalCell& cell) { return cell.failed_seeds > 0; }));
 }
 
+std::string rough_time_text(Duration time) {
+  constexpr Duration kLeastInMinutes = 90s;
+  return time < kLeastInMinutes ? std::to_string((time + 9s) / 10s * 10) + " seconds"
+                                : grouped((time + 30s) / 1min) + " minutes";
+}
+
 std::string as_sentence(const std::string& reason) { return reason.empty() ? "" : reason + "."; }
 
 // One note for each fault and text. It names the designs unless all have it. Many rows with the same text share a note.
@@ -129,7 +136,7 @@ std::string harm_cell(const ReviewRow& row) {
   const ReviewedHarm* harm = worst_harm(harms);
   if (harm == nullptr) return "none";
   const std::string_view word = harm->is_deduplicated() ? "deduplicated" : row_of(harm->value.figure).word;
-  return grouped(harm->value.amount) + " " + std::string{word} + client_suffix(figures_of_row(row), harm->value);
+  return reviewed_amount_text(harm->value) + " " + std::string{word} + client_suffix(figures_of_row(row), harm->value);
 }
 
 std::string figure_cell(const ReviewFault& fault, const ReviewRow& row, Figure figure) {
@@ -137,7 +144,7 @@ std::string figure_cell(const ReviewFault& fault, const ReviewRow& row, Figure f
   const FigureValue* value = highest_value(figures, figure);
   const bool is_time = row_of(figure).is_time();
   if (value == nullptr || (is_time && Duration{value->amount} < kShortestShownWait)) return "-";
-  std::string text = is_time ? wait_text(*value) : amount_text(figure, value->amount);
+  std::string text = is_time ? wait_text(*value) : reviewed_amount_text(*value);
   if (const FigureValue* step = judged_step(fault, figures);
       step != nullptr && figure == Figure::recovery && !fault.is_double)
     text = (fault.has_steps() ? "" : text + ", ") + wait_text(*step) + " per step";
@@ -261,14 +268,42 @@ std::string review_title(const Review& review) {
 std::string review_method(const Review& review) {
   std::set<std::size_t> runs;
   std::set<std::string> releases;
+  std::set<std::int64_t> factors;
   for (const DesignReview& reviewed : review.designs) {
+    factors.insert(reviewed.scale.usual.highest_factor());
     runs.insert(reviewed.rows.front().runs.size());
     releases.insert(reviewed.design.scenario->kafka);
   }
   const std::string count =
       std::to_string(*runs.begin()) + (runs.size() > 1 ? " to " + std::to_string(*runs.rbegin()) : "");
+  const std::string scale = *factors.rbegin() == 1
+                                ? ""
+                                : fmt::format(", scale {}1:{}", factors.size() > 1 ? "up to " : "", *factors.rbegin());
   return (count == "1" ? "1 run each" : "worst of " + count + " runs each") + ", Kafka " +
-         joined({releases.begin(), releases.end()});
+         joined({releases.begin(), releases.end()}) + scale;
+}
+
+std::string estimate_legend(const Review& review) {
+  const bool has_model = std::ranges::any_of(
+      review.designs, [](const DesignReview& reviewed) { return !reviewed.scale.usual.is_full_size(); });
+  return has_model ? "A value with ~ or <, and the word \"some\", are estimates from a scale model." : "";
+}
+
+std::vector<std::string> scale_notes(const Review& review, std::optional<std::int64_t> wanted) {
+  std::vector<std::string> notes;
+  for (const DesignReview& reviewed : review.designs) {
+    const DesignScale& scale = reviewed.scale;
+    const std::int64_t factor = scale.usual.highest_factor();
+    const std::string name = design_name(review, reviewed);
+    const std::string subject = name.empty() ? "The design" : "The design " + name;
+    if (scale.limit.empty()) continue;
+    if (scale.time_at_full_size)
+      notes.push_back(fmt::format("{} runs at full size because of {}. Expect about {} of CPU time.", subject,
+                                  scale.limit, rough_time_text(*scale.time_at_full_size)));
+    else if (wanted > factor)
+      notes.push_back(fmt::format("{} runs at the scale 1:{} because of {}.", subject, factor, scale.limit));
+  }
+  return notes;
 }
 
 std::string design_name(const Review& review, const DesignReview& design) {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -54,8 +55,12 @@ std::vector<GoalSummary> goal_summaries(const DesignReview& review);
 
 /// Such as "Orders under 14 faults".
 std::string review_title(const Review& review);
-/// Such as "worst of 3 runs each, Kafka 4.3".
+/// Such as "worst of 3 runs each, Kafka 4.3, scale 1:100".
 std::string review_method(const Review& review);
+/// A sentence that explains the marks of the estimates, or "" if no design has a scale model.
+std::string estimate_legend(const Review& review);
+/// Why a large design runs at full size, and why a design has a lower factor than the `wanted` one.
+std::vector<std::string> scale_notes(const Review& review, std::optional<std::int64_t> wanted);
 /// The variant's name, or "" if there is only one design.
 std::string design_name(const Review& review, const DesignReview& design);
 /// One sentence for each row or goal with this verdict, which is `not_tested` or `not_applicable`.

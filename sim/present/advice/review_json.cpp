@@ -6,6 +6,7 @@
 
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/strings.hpp"
 #include "sim/present/advice/review_cells.hpp"
 
 namespace kafkasim::sim {
@@ -29,6 +30,7 @@ std::string number_of_figure(const FigureValue& value) {
 void write_reviewed_run(JsonWriter& json, const Design& design, const ReviewedRun& run) {
   json.begin_object();
   json.fields({{"seed", JsonText{std::to_string(run.outcome.seed)}},
+               {"scale", run.scale.highest_factor()},
                {"timeline", JsonScalar::or_null(run.plan.timeline)},
                {"not_tested", JsonScalar::or_null(run.plan.untested)}});
   json.key("failures").list(run.outcome.failures, [&](const FailedCondition& failure) {
@@ -40,7 +42,8 @@ void write_reviewed_run(JsonWriter& json, const Design& design, const ReviewedRu
                  {"role", JsonScalar::or_null(name(value.role))},
                  {"client", JsonScalar::or_null(value.client)},
                  {"unit", JsonScalar::or_null(unit_of_figure(value.figure))},
-                 {"value", amount}});
+                 {"value", amount},
+                 {"estimate", value.is_estimate}});
   });
   json.end_object();
 }
@@ -114,6 +117,7 @@ std::string csv_lines_of_run(const std::string& start, const Design& design, con
                              const ReviewedRun& run, const std::string& untested) {
   const std::string prefix = start + std::to_string(run.outcome.seed);
   std::string text = untested.empty() ? "" : prefix + ",reason,,,," + csv_field(untested) + "\n";
+  if (!run.scale.is_full_size()) text += fmt::format("{},scale,,,,{}\n", prefix, run.scale.highest_factor());
   for (std::size_t goal = 0; goal < design.goals.size(); ++goal) {
     const bool fails = run.fails(goal);
     const RowVerdict verdict = fails              ? RowVerdict::failed
@@ -140,6 +144,7 @@ void write_review(JsonWriter& json, const Review& review, const std::optional<Fi
     json.fields({{"variant", JsonScalar::or_null(reviewed.design.scenario->variant)},
                  {"kafka", reviewed.design.scenario->kafka},
                  {"verdict", name(reviewed.verdict())},
+                 {"scale", reviewed.scale.usual.highest_factor()},
                  {"assumptions", reviewed.design.traffic.assumptions}});
     write_review_goals(json.key("goals"), reviewed);
     json.key("rows").begin_array();
@@ -156,7 +161,7 @@ bool is_review_csv(std::string_view text) {
   const Csv csv = parse_csv(text);
   const std::size_t kind = csv.column("kind");
   return std::ranges::all_of(csv.rows, [&](const std::vector<std::string>& row) {
-    return row.size() == csv.names.size() && (row[kind] == "figure" || row[kind] == "goal" || row[kind] == "reason");
+    return row.size() == csv.names.size() && has_word("figure goal reason scale", row[kind]);
   });
 }
 

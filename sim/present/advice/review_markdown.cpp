@@ -179,6 +179,8 @@ std::string review_markdown(const Review& review, const std::optional<FixReport>
           "restart is judged per step. A wait below 1 s is a dash. The times of a double fault are in parentheses, and "
           "are not judged. A record that is processed again fails no default goal, so the consumers must tolerate "
           "it. A fault's row has only the harm that the fault adds.\n\n";
+  if (const std::string estimates = estimate_legend(review); !estimates.empty())
+    text += escaped_for_markdown(estimates) + "\n\n";
   if (!picture.empty()) text += "![The table as a picture](" + link_target(picture) + ")\n\n";
   text += markdown_designs(review);
   if (review.designs.size() > 1) text += markdown_comparison(review);

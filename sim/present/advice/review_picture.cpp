@@ -155,8 +155,8 @@ Slide review_chart(const Review& review) {
   require_room_for_designs(review);
   Slide chart;
   chart.heading = review_title(review);
-  chart.subheading =
-      "Harm to records, or else the time until the clients have caught up (" + review_method(review) + ")";
+  chart.subheading = "Harm to records, or else the time until the clients have caught up (" + review_method(review) +
+                     (estimate_legend(review).empty() ? ")" : "; ~ marks an estimate)");
   ReviewTable table{review};
   const double needed = table.width();
   chart.panels = {table.panel(needed)};

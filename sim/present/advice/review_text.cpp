@@ -88,8 +88,9 @@ std::string one_design_text(const Review& review, const Style& style) {
   const std::vector<ReviewedRun>& without_fault = reviewed.rows.front().runs;
   const bool has_usual_harm =
       std::ranges::any_of(without_fault, [](const ReviewedRun& run) { return !run.harms.empty(); });
-  const std::string legend =
-      kLegend + std::string{has_usual_harm ? "\n      A fault's row has only the harm that the fault adds." : ""};
+  std::string legend = kLegend;
+  if (has_usual_harm) legend += "\n      A fault's row has only the harm that the fault adds.";
+  if (const std::string estimates = estimate_legend(review); !estimates.empty()) legend += "\n      " + estimates;
   return grid_text(std::move(rows), 3, style) + style(Colour::dim, legend) + "\n\n" +
          grid_text(std::move(goals), SIZE_MAX, style);
 }
@@ -132,6 +133,7 @@ std::string designs_text(const Review& review, const TextOptions& options) {
     return true;
   };
   std::string text = "A cell has the harm to records, or else the time until the clients have recovered.\n";
+  if (const std::string estimates = estimate_legend(review); !estimates.empty()) text += estimates + "\n";
   for (std::size_t first = 0, end = 1; first < review.designs.size(); first = end++) {
     while (end < review.designs.size() && fits(first, end + 1)) ++end;
     text += "\n" + designs_grid(review, first, end, Style{options.coloured});

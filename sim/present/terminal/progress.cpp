@@ -33,7 +33,8 @@ std::string Progress::count_text(std::size_t done, std::size_t of, const char* n
   std::string line =
       grouped(static_cast<std::int64_t>(done)) + " of " + grouped(static_cast<std::int64_t>(of)) + " " + noun;
   if (failed > 0) line += ", " + grouped(static_cast<std::int64_t>(failed)) + " failed";
-  return line + time_left(spent(), (static_cast<double>(done) + under_way) / static_cast<double>(of));
+  const auto spent_in_step = std::chrono::duration_cast<Duration>(Clock::now() - step_begin_);
+  return line + time_left(spent_in_step, (static_cast<double>(done) + under_way) / static_cast<double>(of));
 }
 
 void Progress::show_runs(std::size_t done, std::size_t of, std::size_t failed, double under_way) {

@@ -30,6 +30,8 @@ class Progress {
   void show_runs(std::size_t done, std::size_t of, std::size_t failed, double under_way = 0);
   /// Like show_runs(), with a bar in front. `noun` is a plural, such as "runs".
   void show_bar(std::size_t done, std::size_t of, const char* noun, std::size_t failed);
+  /// The following counts of runs belong to a new step of the work, so the earlier time says nothing about their speed.
+  void begin_step() { step_begin_ = Clock::now(); }
   /// Work whose end nobody knows: how long it has taken so far.
   void show_search(const std::string& what);
   /// What show() adds when the work will take more than a minute. It calls the function at most once.
@@ -47,6 +49,7 @@ class Progress {
   using Clock = std::chrono::steady_clock;  // of the person waiting; no part of any result
   const Terminal& terminal_;
   const Clock::time_point begin_ = Clock::now();
+  Clock::time_point step_begin_ = begin_;
   Clock::time_point next_ = begin_ + std::chrono::seconds{1};
   bool shown_ = false;
   std::function<std::string()> find_quicker_;

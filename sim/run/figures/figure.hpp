@@ -168,7 +168,8 @@ struct FigureValue {
   std::int64_t amount = 0;        // a count, nanoseconds, or a whole percentage
   bool in_summary = true;         // otherwise it is a detail, or it only repeats another figure
   std::size_t client_number = 0;  // it rises in the order of the scenario
-  bool is_estimate = false;       // of a focused run
+  bool is_estimate = false;       // of a focused run, or of a scale model
+  std::int64_t scale = 1;         // a scale model has counted `amount / scale` records
 };
 
 std::span<const FigureRow> figure_rows();

@@ -460,7 +460,7 @@ struct Builder {
     driver.host = host->index;
     driver.spec = i;
     for (const std::string& topic : spec.topics) driver.topics.push_back(View{world}.topic(topic));
-    driver.keys = KeyModel{spec.key, stream(scenario.seed, "producer/" + spec.name + "/keys").word()};
+    driver.keys = KeyModel{spec, stream(scenario.seed, "producer/" + spec.name + "/keys").word()};
     driver.value_seed = stream(scenario.seed, "producer/" + spec.name + "/values").word();
     driver.value_size = distribution_of(spec.value_size);
     driver.key_size = distribution_of(spec.key_size);

@@ -18,15 +18,6 @@ namespace kafkasim::sim {
 namespace {
 
 // In nanoseconds, from evenly spaced quantiles.
-std::int64_t mean_of_distribution(const DistributionSpec& spec) {
-  constexpr std::uint64_t kQuantiles = 256, kStep = std::numeric_limits<std::uint64_t>::max() / kQuantiles;
-  const Distribution distribution = distribution_of(spec);
-  std::int64_t sum = 0;
-  for (std::uint64_t i = 0; i < kQuantiles; ++i)
-    sum += distribution.draw(i * kStep + kStep / 2) / std::int64_t{kQuantiles};
-  return sum;
-}
-
 Duration written_duration(const Scenario& scenario) {
   return (scenario.repeated_stop ? scenario.repeated_stop->planned : scenario.duration).value_or(Duration::max());
 }
@@ -113,7 +104,7 @@ const Entry* crash_with_long_recovery(const Scenario& scenario) {
   Wide bytes_per_1000s = 0;
   for (const ProducerSpec& producer : scenario.producers)
     bytes_per_1000s += static_cast<Wide>(producer.rate.per_1000s) *
-                       static_cast<Wide>(mean_of_distribution(producer.value_size) + kRecordOverhead);
+                       static_cast<Wide>(mean_of_distribution(distribution_of(producer.value_size)) + kRecordOverhead);
   for (const Entry& entry : scenario.timeline) {
     const Duration at = entry.when.kind == When::Kind::at ? entry.when.at.high : written_duration(scenario);
     const auto is_client = [](const Target& target) { return target.kind == TargetKind::client; };
@@ -224,8 +215,8 @@ bool is_ruled_out(const Scenario& scenario, const Term& count) {
     return false;
   const std::vector<std::string>& named = count.name.subject.producers;
   return std::ranges::all_of(scenario.producers, [&](const ProducerSpec& producer) {
-    const bool writes_once = producer.config.enable_idempotence && producer.on_failure != OnSendFailure::resend &&
-                             !producer.resend_after;
+    const bool writes_once =
+        producer.config.enable_idempotence && producer.on_failure != OnSendFailure::resend && !producer.resend_after;
     return (!named.empty() && !std::ranges::contains(named, producer.name)) ||
            (is_listed_in(" lost ", count) && producer.config.acks == Acks::all) ||
            (is_listed_in(" duplicated reordered ", count) && writes_once);
@@ -253,8 +244,8 @@ bool is_line_beyond_chance(const Scenario& scenario, const ExpectLine& written, 
   const bool is_time = measured.kind == Value::Kind::duration;
   bool is_certain = true;
   each_name(test, false, [&](const Term& term, bool) {
-    is_certain = is_certain && (is_listed_in(kMetricsOfTimers, term) ||
-                                (measured.number == 0 && is_ruled_out(scenario, term)));
+    is_certain =
+        is_certain && (is_listed_in(kMetricsOfTimers, term) || (measured.number == 0 && is_ruled_out(scenario, term)));
   });
   if (is_certain && !is_time) return true;
   if (!measured.is_number() || (!is_time && measured.number < records_in_flight(scenario))) return false;
@@ -318,8 +309,8 @@ std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& grou
   const auto members = std::max<std::int64_t>(std::ssize(group.members), 1);
   std::int64_t longest = 0;
   for (const MemberSpec& member : group.members)
-    longest =
-        std::max(longest, mean_of_distribution(member.process) / std::max<std::int64_t>(member.workers.threads, 1));
+    longest = std::max(longest, mean_of_distribution(distribution_of(member.process)) /
+                                    std::max<std::int64_t>(member.workers.threads, 1));
   for (const TopicSpec& topic : scenario.topics) {
     if (!may_read(group, topic.name)) continue;
     for (const ProducerSpec& producer : scenario.producers) {

@@ -11,6 +11,7 @@
 #include "core/base/invariant.hpp"
 #include "sim/run/kernel/quantile_table.hpp"
 #include "sim/run/kernel/wide.hpp"
+#include "sim/run/world/key_rotation.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -189,7 +190,15 @@ KeyModel::KeyModel(const KeySpec& spec, std::uint64_t seed) : spec_{spec}, seed_
   cumulative_ = tables.at(of);
 }
 
+KeyModel::KeyModel(const ProducerSpec& producer, std::uint64_t seed) : KeyModel{producer.key, seed} {
+  if (producer.key_rotation) rotation_ = KeyRotation::shared(producer);
+}
+
 std::int64_t KeyModel::number(std::int64_t index) const {
+  // Multiples of the golden ratio, modulo 1, cover each range evenly after a few steps.
+  if (rotation_ != nullptr)
+    return rotation_->key_number(seed_ + 0x9E3779B97F4A7C15U * static_cast<std::uint64_t>(index),
+                                 index_word(seed_, index));
   const auto below = [](std::uint64_t word, std::int64_t bound) {
     return static_cast<std::int64_t>(multiply_high(word, static_cast<std::uint64_t>(bound)));
   };
@@ -239,6 +248,13 @@ Distribution distribution_of(const DistributionSpec& spec) {
       return Distribution::empirical(spec.samples);
   }
   return {};
+}
+
+std::int64_t mean_of_distribution(const Distribution& distribution, std::uint64_t quantiles) {
+  const std::uint64_t step = UINT64_MAX / quantiles;
+  Int128 sum = 0;
+  for (std::uint64_t i = 0; i < quantiles; ++i) sum += distribution.draw(i * step + step / 2);
+  return static_cast<std::int64_t>(sum / static_cast<Int128>(quantiles));
 }
 
 }  // namespace kafkasim::sim

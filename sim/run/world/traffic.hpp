@@ -67,11 +67,14 @@ class Traffic {
 Duration phase_of(const RateSpec& rate, std::int64_t burst, std::optional<Duration> written, std::uint64_t seed,
                   const std::string& producer);
 
+class KeyRotation;
+
 /// Keys as pure functions of a record's index: records are described, not stored.
 class KeyModel {
  public:
   KeyModel() = default;
   KeyModel(const KeySpec& spec, std::uint64_t seed);
+  KeyModel(const ProducerSpec& producer, std::uint64_t seed);
 
   bool keyed() const { return spec_.kind != KeySpec::Kind::none; }
   /// Number of the key of record `index`: k<number>; 0 for a constant key.
@@ -81,12 +84,13 @@ class KeyModel {
 
   friend bool operator==(const KeyModel& a, const KeyModel& b) { return a.spec_ == b.spec_ && a.seed_ == b.seed_; }
   FIELDS(spec_, seed_)
-  NOT_STATE(cumulative_)  // of spec_
+  NOT_STATE(cumulative_, rotation_)  // of the scenario
 
  private:
   KeySpec spec_;
   std::uint64_t seed_ = 0;
   std::shared_ptr<const std::vector<std::uint64_t>> cumulative_;  // zipf: thresholds on a 64-bit draw, per key
+  std::shared_ptr<const KeyRotation> rotation_;
 };
 
 /// 64 bits that depend on nothing but the seed and the index (a counter-based generator: SplitMix64's finalizer).
@@ -94,5 +98,8 @@ std::uint64_t index_word(std::uint64_t seed, std::int64_t index);
 
 /// The quantile table or constant for a distribution as written.
 Distribution distribution_of(const DistributionSpec& spec);
+
+/// Approximates the mean without random numbers, from values at evenly spaced quantiles.
+std::int64_t mean_of_distribution(const Distribution& distribution, std::uint64_t quantiles = 256);
 
 }  // namespace kafkasim::sim

@@ -41,6 +41,15 @@ enum class ValueKind : std::uint8_t {
 /// What a key describes. `review --fix` changes only the design.
 enum class KeyRole : std::uint8_t { design, load };
 
+/// What a scale model of `review` does with a key. One record of such a model stands for k records.
+enum class ScaleRule : std::uint8_t {
+  prevents,    // a design with this key runs at full size; a new key is safe with this default
+  same,        // the value stays, and the keys below it have their own rules
+  ignored,     // the key and all below it do not change a run
+  divided,     // a rate or a number of records, which is divided by k
+  multiplied,  // a size or a time of one record, which is multiplied by k
+};
+
 /// One key. The parts of a path are separated by `/`, because keys contain dots. `*` stands for a name that the user
 /// chose. `timeline/*/VERB` is a verb, and `timeline/*/VERB/PARAMETER` is another key of an entry with that verb.
 struct Option {
@@ -54,6 +63,7 @@ struct Option {
   std::int64_t high = std::numeric_limits<std::int64_t>::max();
   bool modelled = true;  // false: the key is known, and using it is an error
   KeyRole role = KeyRole::design;
+  ScaleRule scaling = ScaleRule::prevents;  // option_table() takes it from scale_rules.cpp
 
   std::string_view key() const { return path.substr(path.rfind('/') + 1); }
 };

@@ -72,6 +72,7 @@ struct ProducerSpec {
   std::int64_t header_bytes = 0;  // what `headers` adds to each record
   bool has_payload = false;       // the scenario gives `payload`
   KeySpec key;
+  std::optional<KeyRotationSpec> key_rotation;
   PartitionChoice partition;
   int schema = 0;                       // the schema version of its first process; 0 without a schema registry
   DistributionSpec timestamp_offset{};  // from now

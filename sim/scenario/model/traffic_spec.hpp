@@ -21,6 +21,12 @@ struct KeySpec {
   FIELDS(kind, constant, keys, shape)
 };
 
+/// Makes the keys of a producer visit the partitions in turn. Only a scale model of `review` has it.
+struct KeyRotationSpec {
+  int partitions = 1;
+  std::int64_t thinning = 1;  // only one key in this many is used, so that a key repeats as often as at full size
+};
+
 /// One phase of a rate that changes over time.
 struct RateStep {
   Duration length{};            // 0 means forever

@@ -5,6 +5,7 @@
 
 #include "core/base/lookup.hpp"
 #include "sim/scenario/schema/option_rows.hpp"
+#include "sim/scenario/schema/scale_rules.hpp"
 
 namespace kafkasim::sim {
 
@@ -15,6 +16,7 @@ const std::vector<Option>& option_table() {
          {cluster_options(), queue_options(), client_options(), monitoring_options(), mirror_options(),
           outside_options(), timeline_options(), unmodelled_options()})
       all.insert(all.end(), part.begin(), part.end());
+    for (Option& option : all) option.scaling = scale_rule_of_key(option.path);
     return all;
   }();
   return kTable;

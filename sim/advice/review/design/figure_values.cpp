@@ -16,4 +16,16 @@ const FigureValue* highest_value(std::span<const FigureValue> figures, Figure fi
   return highest;
 }
 
+std::string reviewed_amount_text(const FigureValue& value) {
+  constexpr std::int64_t kLeastModelRecords = 20;
+  const FigureRow& row = row_of(value.figure);
+  if (!value.is_estimate || value.amount == kNotRecovered) return amount_text(value.figure, value.amount);
+  if (row.is_time()) return kEstimateMark + amount_text(value.figure, value.amount);
+  if (const std::int64_t least = kLeastModelRecords * value.scale; value.amount < least)
+    return row.word.empty() ? "<" + amount_text(value.figure, least) : "some";
+  std::int64_t step = 1;  // it leaves two digits
+  while (value.amount / step >= 100) step *= 10;
+  return kEstimateMark + amount_text(value.figure, (value.amount + step / 2) / step * step);
+}
+
 }  // namespace kafkasim::sim

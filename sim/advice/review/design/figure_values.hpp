@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <span>
+#include <string>
 #include <string_view>
 
 #include "sim/run/figures/figure.hpp"
@@ -14,5 +15,9 @@ const FigureValue* highest_value(std::span<const FigureValue> figures, Figure fi
 
 /// The sum of a figure for one client, or for all clients if `client` is empty.
 std::int64_t amount_of(std::span<const FigureValue> figures, Figure figure, std::string_view client = {});
+
+/// The amount as amount_text() gives it. An estimate is rounded and marked, as in "~4,800". A scale model cannot
+/// estimate a small count, which is "some" for a harm, and otherwise a bound such as "<1,000".
+std::string reviewed_amount_text(const FigureValue& value);
 
 }  // namespace kafkasim::sim

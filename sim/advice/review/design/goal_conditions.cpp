@@ -86,6 +86,7 @@ GoalCondition read_goal_condition(const Node& item) {
   for (Node* node : condition_lines_in(condition.item_for_each_step)) {
     const std::shared_ptr<const Line> line = shared_line(node->text);
     const std::vector<Expression> metrics = metrics_of(line.get());
+    condition.lines.push_back(line);
     condition.metrics.append_range(metrics);
     condition.has_time_scope = line && line->scope.kind != TimeScope::Kind::plain;
     node->text = line_for_each_step(node->text, metrics);

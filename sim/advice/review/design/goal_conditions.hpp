@@ -2,6 +2,7 @@
 // `expect`, such as `recovery(billing) < 30s`.
 #pragma once
 
+#include <memory>
 #include <vector>
 
 #include "sim/scenario/expression/expression.hpp"
@@ -25,8 +26,9 @@ struct GoalCondition {
   /// The item with `step_recovery` in place of `recovery`. It bounds the recovery after each step of a fault, such as
   /// one restart of a rolling restart.
   Node item_for_each_step;
-  std::vector<Expression> metrics{};  // the metrics of all lines; a line with an error has none
-  bool has_time_scope = false;        // whether the line says when it is checked; valid only if the item is one line
+  std::vector<std::shared_ptr<const Line>> lines{};  // a line with an error is null
+  std::vector<Expression> metrics{};                 // the metrics of all lines; a line with an error has none
+  bool has_time_scope = false;  // whether the line says when it is checked; valid only if the item is one line
 };
 GoalCondition read_goal_condition(const Node& item);
 

@@ -53,6 +53,15 @@ Duration send_interval(const ProducerSpec& producer) {
   return Duration{std::llround(std::min(seconds, kMostSeconds) * kNanosPerSecond)} + producer.rate.off;
 }
 
+double records_per_second(const ProducerSpec& producer) {
+  const RateSpec& rate = producer.rate;
+  if (!is_fixed_rate(rate)) return 0;
+  const double while_sending =
+      static_cast<double>(rate.per_second.numerator) / static_cast<double>(rate.per_second.denominator);
+  if (rate.kind != RateSpec::Kind::on_off) return while_sending;
+  return while_sending * static_cast<double>(rate.on.count()) / static_cast<double>((rate.on + rate.off).count());
+}
+
 std::string scenario_rate_text(const RateSpec& rate, std::int64_t factor) {
   using enum RateSpec::Kind;
   if (!is_fixed_rate(rate)) return "";

@@ -16,6 +16,9 @@ bool is_fixed_rate(const RateSpec& rate);
 /// The mean time between two sends of a producer, plus the pause of an `on_off` rate. It is 0 unless the rate is fixed.
 Duration send_interval(const ProducerSpec& producer);
 
+/// The mean rate of a producer, with its pauses. It is 0 unless the rate is fixed.
+double records_per_second(const ProducerSpec& producer);
+
 /// The rate times `factor` in the syntax of a scenario, such as "poisson(200/s)". It is empty unless the rate is fixed.
 std::string scenario_rate_text(const RateSpec& rate, std::int64_t factor);
 

@@ -147,22 +147,41 @@ WriterDepths writer_depths(const Scenario& scenario) {
   return depths;
 }
 
-std::vector<std::vector<std::size_t>> connected_producers(const Scenario& scenario) {
-  ConnectedTopics connected;
-  for (const ProducerSpec& producer : scenario.producers) connected.connect(producer.topics);
-  for (const GroupSpec& group : scenario.consumers) {
+std::vector<ConnectedClients> connected_clients(const Scenario& scenario) {
+  const auto topics_of_group = [](const GroupSpec& group) {
     std::set<std::string> topics = topics_read_by(group);
     topics.merge(topics_written_by(group));
-    connected.connect(topics);
-  }
+    topics.merge(failure_topics_of(group));
+    return topics;
+  };
+  ConnectedTopics connected;
+  for (const ProducerSpec& producer : scenario.producers) connected.connect(producer.topics);
+  for (const GroupSpec& group : scenario.consumers) connected.connect(topics_of_group(group));
 
-  std::map<std::string, std::vector<std::size_t>> by_root;
-  for (std::size_t i = 0; i < scenario.producers.size(); ++i)
-    if (const ProducerSpec& producer = scenario.producers[i]; has_own_rate(producer) && !producer.topics.empty())
-      by_root[connected.root_of(producer.topics.front())].push_back(i);
+  std::map<std::string, ConnectedClients> by_root;
+  for (std::size_t i = 0; i < scenario.producers.size(); ++i) {
+    const std::vector<std::string>& topics = scenario.producers[i].topics;
+    if (topics.empty()) continue;
+    ConnectedClients& part = by_root[connected.root_of(topics.front())];
+    part.topics.insert_range(topics);
+    part.producers.push_back(i);
+  }
+  for (std::size_t i = 0; i < scenario.consumers.size(); ++i) {
+    const std::set<std::string> topics = topics_of_group(scenario.consumers[i]);
+    if (topics.empty()) continue;
+    ConnectedClients& part = by_root[connected.root_of(*topics.begin())];
+    part.topics.insert_range(topics);
+    part.groups.push_back(i);
+  }
+  return std::ranges::to<std::vector>(std::views::values(by_root));
+}
+
+std::vector<std::vector<std::size_t>> connected_producers(const Scenario& scenario) {
   std::vector<std::vector<std::size_t>> sets;
-  sets.reserve(by_root.size());
-  for (auto& [root, producers] : by_root) sets.push_back(std::move(producers));
+  for (ConnectedClients& part : connected_clients(scenario)) {
+    std::erase_if(part.producers, [&](std::size_t i) { return !has_own_rate(scenario.producers[i]); });
+    if (!part.producers.empty()) sets.push_back(std::move(part.producers));
+  }
   return sets;
 }
 

@@ -41,6 +41,14 @@ struct WriterDepths {
 };
 WriterDepths writer_depths(const Scenario& scenario);
 
+/// Topics and clients between which records flow, directly or through groups. No record leaves them.
+struct ConnectedClients {
+  std::set<std::string> topics{};
+  std::vector<std::size_t> producers{};  // in Scenario::producers, with those that send for a member
+  std::vector<std::size_t> groups{};     // in Scenario::consumers
+};
+std::vector<ConnectedClients> connected_clients(const Scenario& scenario);
+
 /// Divides the producers for which has_own_rate() is true into sets of indices into Scenario::producers. Two producers
 /// are in one set if their records meet in a topic or in a group.
 std::vector<std::vector<std::size_t>> connected_producers(const Scenario& scenario);

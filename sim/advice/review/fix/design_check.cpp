@@ -88,7 +88,8 @@ std::set<std::size_t> DesignCheck::slow_rows(const ChangeList& design) {
 // batches in a run without a fault allow 5 seeds.
 std::uint64_t DesignCheck::further_seed_count() const {
   constexpr std::int64_t kMostBatchesOfAllSeeds = 200'000;
-  const auto& [first_cycle, baselines] = *trials_.original().baselines.begin();
+  const DesignReview& original = trials_.original();
+  const auto& [first_cycle, baselines] = *original.baselines.at(original.scale.usual).begin();
   std::int64_t batches_per_run = 0;
   for (const ObservedWork& producer : baselines.front().work.producers) batches_per_run += producer.records_or_batches;
   const std::int64_t affordable = kMostBatchesOfAllSeeds / std::max<std::int64_t>(batches_per_run, 1);

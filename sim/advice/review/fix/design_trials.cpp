@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "sim/advice/review/scale/scale_choice.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
 
 namespace kafkasim::sim {
@@ -75,12 +76,17 @@ Review* DesignTrials::review_of(const ChangeList& changes) {
   if (changes.empty()) return &original_;
   const auto [known, is_new] = reviews_.try_emplace(changes);
   std::optional<Review>& review = known->second;
-  if (is_new)
+  if (is_new) {
     review = load_design({.file = original_.source.file,
                           .text = original_.source.text,
                           .overrides = overrides_with(changes),
                           .variants = {}},
                          design().scenario->variant);
+    if (review) {
+      DesignReview& changed = review->designs.front();
+      changed.scale = scale_of_changed_design(changed.design, original().scale.usual);
+    }
+  }
   if (!review) return nullptr;
   INVARIANT(review->designs.front().rows.size() == design().faults.size(), "a change keeps the faults");
   review->is_trial = true;

@@ -102,9 +102,11 @@ class CandidateLists {
 }  // namespace
 
 FixCandidates fix_candidates(const WantedRun& failed, std::size_t goal, const JudgeHost& host) {
-  const auto scenario = std::make_shared<const Scenario>(scenario_of_run(failed));
-  const Result result = explained_run(scenario, host);
   const DesignReview& reviewed = failed.review->designs[failed.design];
+  // A scale model shows the causes, but a proposal needs the values of the full size.
+  const auto scenario = std::make_shared<const Scenario>(scenario_of_run(failed));
+  const Result result =
+      explained_run(std::make_shared<const Scenario>(scaled(*scenario, reviewed.runs.at(failed.id).scale)), host);
   CandidateLists candidates;
   const bool is_rack_fault = reviewed.design.faults[failed.id.fault].meets == ReviewFault::Subject::rack;
   if (is_rack_fault) candidates.add_for_cause(quorum_changes(scenario->cluster));

@@ -133,7 +133,7 @@ interface ReviewedRow {
   runs: { seed: number; failures: { goal: string; measured: string }[] }[];
 }
 interface ReviewedDesign {
-  assumptions: string[]; goals: { name: string; label: string; checked: string[] }[]; rows: ReviewedRow[];
+  scale: number; assumptions: string[]; goals: { name: string; label: string; checked: string[] }[]; rows: ReviewedRow[];
 }
 interface RunRequest { review?: string; fault?: string }
 interface Diagnostics { review?: { designs: ReviewedDesign[] } }

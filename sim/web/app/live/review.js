@@ -17,6 +17,7 @@ const errorText = response => engineError(response).replace(/^kafkasim: error: /
 /** @param {ReviewedDesign} review @param {ReviewedDesign} part the same review, of which other rows have run */
 function addRows(review, part) {
   review.rows = review.rows.map((row, i) => part.rows[i].verdict === "pending" ? row : part.rows[i]);
+  review.scale = part.scale;
   review.goals.forEach((goal, i) => goal.checked.push(...part.goals[i].checked));
 }
 

@@ -42,7 +42,9 @@ export function reviewHeading(review) {
   const [pending, failed, untested] = /** @type {const} */ (["pending", "fail", "not_tested"])
     .map(verdict => countOf(review, verdict));
   const seeds = review.rows[0].runs.length;
-  const detail = seeds ? `Each row has the worst of ${pluralize(seeds, "run")}. Click a cell to replay it.` : "";
+  const estimates = review.scale > 1 ? ` The scale is 1:${review.scale}, and ~ marks an estimate.` : "";
+  const method = `Each row has the worst of ${pluralize(seeds, "run")}.${estimates}`;
+  const detail = seeds ? `${method} Click a cell to replay it.` : "";
   if (pending) return { text: `Review: ${rows - pending} of ${rows} rows have run …`, detail };
   if (failed) return { text: `Review: a goal fails in ${failed} of ${rows} rows`, detail, tone: "is-harm" };
   if (untested) return { text: `Review: no goal fails, but ${untested} of ${rows} rows are not tested`, detail };

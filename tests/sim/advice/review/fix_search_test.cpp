@@ -63,7 +63,7 @@ ReviewFix search(const std::function<void(const ScriptedRun&)>& script, const Fi
   for (std::size_t fault = 0; fault < original.rows.size(); ++fault)
     for (std::uint64_t seed = 1; seed <= 3; ++seed) run({{&review, 0, {fault, seed}}});
   original.fill_rows({1, 3});
-  original.baselines[0].emplace_back().work.producers.push_back(
+  original.baselines[ScaleModel{}][0].emplace_back().work.producers.push_back(
       {.name = "p", .owner = "p", .records_or_batches = batches});
   return find_fix(review, {1, 3}, {run, [&](const WantedRun&, std::size_t) { return candidates; }});
 }
