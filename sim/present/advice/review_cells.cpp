@@ -301,7 +301,8 @@ std::vector<std::string> scale_notes(const Review& review, std::optional<std::in
       notes.push_back(fmt::format("{} runs at full size because of {}. Expect about {} of CPU time.", subject,
                                   scale.limit, rough_time_text(*scale.time_at_full_size)));
     else if (wanted > factor)
-      notes.push_back(fmt::format("{} runs at the scale 1:{} because of {}.", subject, factor, scale.limit));
+      notes.push_back(fmt::format("{} runs at {} because of {}.", subject,
+                                  factor == 1 ? "full size" : fmt::format("the scale 1:{}", factor), scale.limit));
   }
   return notes;
 }

@@ -88,6 +88,16 @@ std::set<HarmKind> harms_that_model_can_miss(const ReviewFault& fault, const Sce
   return harms;
 }
 
+// A slowed member has one model record in progress for much longer than a real record, so an automatic commit covers it
+// more often. The crash at each step of the work searches for that overlap at any scale.
+bool may_lose_only_slowed_record(const ReviewFault& fault, const Scenario& scenario, const ReviewedRun& run) {
+  constexpr std::int64_t kFewRecords = 20;
+  const ReviewedHarm* harm = worst_harm(run.harms, HarmKind::missing);
+  const bool has_slowdown = std::ranges::any_of(scenario.timeline, &Entry::is<verbs::Slow>);
+  return harm != nullptr && has_slowdown && !fault.crashes_at_each_work_step &&
+         harm->value.amount < kFewRecords * harm->value.scale;
+}
+
 bool could_fail_by(const ReviewGoal& goal, const std::set<HarmKind>& harms) {
   if (goal.is_default_about_records()) return harms.contains(*goal.harm());
   return !harms.empty() && std::ranges::any_of(goal.items, [](const ReviewGoal::Item& item) {
@@ -131,6 +141,8 @@ std::vector<ModelDoubt> doubts_about(const Design& design, const ReviewFault& fa
     const ReviewGoal& goal = design.goals[index];
     if (!goal.applies_to(fault)) continue;
     if (goal.kind == ReviewGoal::Kind::recovery && recovers_near_goal)
+      doubts.push_back({.kind = ModelDoubt::Kind::near_bound, .goal = index});
+    if (goal.harm() == HarmKind::missing && may_lose_only_slowed_record(fault, scenario, run))
       doubts.push_back({.kind = ModelDoubt::Kind::near_bound, .goal = index});
     if (!run.fails(index) && could_fail_by(goal, missed_harms))
       doubts.push_back({.kind = ModelDoubt::Kind::rare_harm, .goal = index});

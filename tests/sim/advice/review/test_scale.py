@@ -61,6 +61,10 @@ def test_a_harm_that_the_model_can_miss_is_tested_at_full_size(folder):
     assert only_run(folder, "broker-restarts", "enable.idempotence=false", goals="{ duplicates: null }")["scale"] == 1
 
 
+def test_a_slowed_model_record_is_no_reason_for_a_failure(folder):
+    assert only_run(folder, "slow-then-crash", "consumers.billing.client=librdkafka")["scale"] == 1
+
+
 def test_the_row_without_a_fault_has_the_latency_of_the_full_size(folder):
     run = only_run(folder, "none")
     [latency] = [one for one in run["figures"] if one["name"] == "p99_time_to_processed"]
@@ -82,7 +86,8 @@ def test_each_output_marks_the_estimates(folder):
     for output in (terminal, (folder.path / "page.md").read_text(), (folder.path / "table.svg").read_text()):
         assert "1:5" in output and "~" in output
     table = csv.DictReader(io.StringIO(folder.run(*arguments, "--table", "csv", text=text).stdout))
-    assert {line["fault"]: line["value"] for line in table if line["kind"] == "scale"} == {"none": "5", "last-copy": "5"}
+    scales = {line["fault"]: line["value"] for line in table if line["kind"] == "scale"}
+    assert scales == {"none": "5", "last-copy": "5"}
 
 
 @pytest.mark.soak
