@@ -11,7 +11,7 @@
 #include "core/base/invariant.hpp"
 #include "sim/run/kernel/quantile_table.hpp"
 #include "sim/run/kernel/wide.hpp"
-#include "sim/run/world/key_rotation.hpp"
+#include "sim/run/world/keys/key_rotation.hpp"
 
 namespace kafkasim::sim {
 namespace {

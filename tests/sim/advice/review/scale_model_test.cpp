@@ -13,6 +13,7 @@
 #include "sim/advice/review/scale/scale_limits.hpp"
 #include "sim/run/world/traffic.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/schema/scale_rules.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -21,7 +22,7 @@ namespace kafkasim::sim::scale_model_test {
 // Each argument is YAML that follows the other keys of its map.
 std::string design_text(const std::string& producer = "", const std::string& group = "", const std::string& rest = "") {
   return "name: x\nduration: 60s\ntopics: { t: { partitions: 12 }, out: {} }\n"
-         "producers: { p: { topic: t, instances: 2, rate: poisson(1000/s)" +
+         "producers: { p: { topic: t, rate: poisson(1000/s)" +
          producer + " } }\nconsumers: { g: { topics: [t], members: 2, process: 1ms" + group + " } }\n" + rest;
 }
 
@@ -39,7 +40,7 @@ DesignReview review_of(const std::string& text) {
 }
 
 TEST_CASE("a scale model keeps the bytes and the busy share", "[scale]") {
-  const Scenario full = loaded(design_text(", key: uniform(1000), value.size: uniform(100B, 300B)"));
+  const Scenario full = loaded(design_text(", instances: 2, key: uniform(1000), value.size: \"uniform(100B, 300B)\""));
   const Scenario model = model_of(full, 20);
   const ProducerSpec& producer = model.producers.front();
   CHECK(producer.rate.kind == RateSpec::Kind::even);
@@ -134,7 +135,8 @@ TEST_CASE("on a slow link, the records of a scale model fill a batch", "[scale]"
 
 TEST_CASE("a key without a rule prevents a scale model", "[scale]") {
   const auto obstacle = [](const std::string& text) { return scale_obstacle_of_design(review_of(text).design); };
-  CHECK(obstacle(design_text(", headers: { trace: 5B }, config: { acks: 1, linger.ms: 9, client.id: a }")).empty());
+  CHECK(obstacle(design_text(", headers: { trace: 5B }, config: { acks: 1, linger.ms: 9 }")).empty());
+  CHECK(scale_rule_of_setting("client.id") == ScaleRule::ignored);
   CHECK(obstacle(design_text(", timestamps: -2h")).contains("timestamps"));
   CHECK(obstacle(design_text("", ", slow.records: { keys: [k1], process: 1s }")).contains("keys"));
   CHECK(obstacle(design_text("", "", "cluster: { config: { log.flush.interval.messages: 1 } }")).contains("flush"));

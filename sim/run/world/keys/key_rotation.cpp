@@ -1,4 +1,4 @@
-#include "sim/run/world/key_rotation.hpp"
+#include "sim/run/world/keys/key_rotation.hpp"
 
 #include <algorithm>
 #include <array>
