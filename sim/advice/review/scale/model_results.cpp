@@ -76,7 +76,16 @@ bool waits_near_timeout(const ProducerSpec& producer, const FaultRun& run) {
          (blocked > Duration{} && is_time_near(blocked, config.max_block));
 }
 
-std::set<HarmKind> harms_that_model_can_miss(const ReviewFault& fault, const Scenario& scenario,
+// A thread with a short record overtakes one with a long record, and all records of the model take the same time.
+// `design` has the full size.
+bool can_threads_reorder_keys(const Scenario& design, const GroupSpec& group) {
+  return gets_keyed_records(design, group) && std::ranges::any_of(group.members, [](const MemberSpec& member) {
+           const bool times_vary = member.process.kind != DistributionSpec::Kind::constant || member.slow.given;
+           return times_vary && member.workers.threads > 1 && member.workers.order == WorkerSpec::Order::none;
+         });
+}
+
+std::set<HarmKind> harms_that_model_can_miss(const Design& design, const ReviewFault& fault, const Scenario& scenario,
                                              const ReviewedRun& run) {
   const bool interrupts = can_interrupt_requests(fault, scenario);
   std::set<HarmKind> harms;
@@ -85,6 +94,9 @@ std::set<HarmKind> harms_that_model_can_miss(const ReviewFault& fault, const Sce
     if (interrupts) harms.merge(harms_of_interrupted_request(scenario, producer));
     if (waits_near_timeout(producer, run.outcome)) harms.insert(HarmKind::missing);
   }
+  for (const GroupSpec& group : design.scenario->consumers)
+    if (run.scale.factor_of_client(group.name) > 1 && can_threads_reorder_keys(*design.scenario, group))
+      harms.insert(HarmKind::order);
   return harms;
 }
 
@@ -136,7 +148,7 @@ std::vector<ModelDoubt> doubts_about(const Design& design, const ReviewFault& fa
 
   const FigureValue* recovery = highest_value(run.outcome.figures, Figure::step_recovery);
   const bool recovers_near_goal = recovery != nullptr && is_time_near(Duration{recovery->amount}, kRecoveryGoal);
-  const std::set<HarmKind> missed_harms = harms_that_model_can_miss(fault, scenario, run);
+  const std::set<HarmKind> missed_harms = harms_that_model_can_miss(design, fault, scenario, run);
   for (std::size_t index = 0; index < design.goals.size(); ++index) {
     const ReviewGoal& goal = design.goals[index];
     if (!goal.applies_to(fault)) continue;

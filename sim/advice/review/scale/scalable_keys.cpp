@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "sim/advice/judge/measured_text.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -94,6 +95,25 @@ bool names_one_client(const Design& design, const ReviewFault& fault, const Node
 // The rates `max` and `await(N)` have no number to divide.
 bool depends_on_cluster(const Node& rate) { return rate.text == "max" || rate.text.starts_with("await"); }
 
+// A slowed poll of the model has another length than a real one. That matters if a member can then miss its next poll,
+// or its heartbeat if it sends those between records.
+bool can_outlast_timeout_of_member(const Scenario& scenario, Duration slowdown) {
+  return std::ranges::any_of(scenario.consumers, [&](const GroupSpec& group) {
+    return std::ranges::any_of(group.members, [&](const MemberSpec& member) {
+      const ConsumerConfig& config = member.config;
+      const Duration timeout = config.has_heartbeat_thread() ? config.max_poll_interval : config.session_timeout;
+      return 2 * slowdown > timeout;  // the records of the poll at their usual speed can take the other half
+    });
+  });
+}
+
+bool can_model_run_slowdown(const Design& design, const ReviewFault& fault, const Node& entry) {
+  // The model fits its records into the length of the slowdown.
+  const std::optional<Duration> length = fixed_time(entry.find("for"));
+  return length && names_one_client(design, fault, *entry.find("slow")) &&
+         !can_outlast_timeout_of_member(*design.scenario, *length);
+}
+
 std::string obstacle_in_entry(const Design& design, const ReviewFault& fault, const Node& entry) {
   for (const Field& field : entry.fields) {
     const Option* option = option_in_entry(entry, field.key);
@@ -102,17 +122,24 @@ std::string obstacle_in_entry(const Design& design, const ReviewFault& fault, co
         model_judgement_of(shared_line(field.value.text).get()) != ModelJudgement::exact)
       return key_phrase(field.key);
   }
-  // The model fits its records into the length of a slowdown.
-  if (const Node* slowed = entry.find("slow"))
-    if (!names_one_client(design, fault, *slowed) || !fixed_time(entry.find("for"))) return key_phrase("slow");
+  if (entry.find("slow") != nullptr && !can_model_run_slowdown(design, fault, entry)) return key_phrase("slow");
   if (const Node* producer = entry.find("rate"))
     if (!names_one_client(design, fault, *producer) || depends_on_cluster(*entry.find("to"))) return key_phrase("rate");
   return "";
 }
 
+// Clients that exchange no records can have different factors, so the model cannot compare their counts.
+bool may_compare_factors(const Design& design, const std::vector<Expression>& metrics) {
+  const auto has_other_subject = [&](const Expression& metric) {
+    return metric_subject(metric) != metric_subject(metrics.front());
+  };
+  return std::ranges::any_of(metrics, has_other_subject) && connected_clients(*design.scenario).size() > 1;
+}
+
 // The model cannot compare one of several alternatives with its bound.
-bool can_model_judge(const Node& item) {
+bool can_model_judge(const Design& design, const Node& item) {
   const GoalCondition condition = read_goal_condition(item);
+  if (may_compare_factors(design, condition.metrics)) return false;
   return std::ranges::all_of(condition.lines, [&](const std::shared_ptr<const Line>& line) {
     const ModelJudgement judgement = model_judgement_of(line.get());
     return item.is_text() ? judgement != ModelJudgement::impossible : judgement == ModelJudgement::exact;
@@ -148,13 +175,14 @@ std::string scale_obstacle_of_design(const Design& design) { return obstacle_bel
 std::string scale_obstacle_of_row(const Design& design, const ReviewFault& fault) {
   for (const Node& entry : entries_of_row(design, fault))
     if (std::string found = obstacle_in_entry(design, fault, entry); !found.empty()) return found;
+  const auto can_judge = [&](const Node& item) { return can_model_judge(design, item); };
   for (const ReviewGoal& goal : design.goals)
-    if (!std::ranges::all_of(goal.conditions_under(fault), can_model_judge)) return "the goal \"" + goal.label + "\"";
+    if (!std::ranges::all_of(goal.conditions_under(fault), can_judge)) return "the goal \"" + goal.label + "\"";
   if (fault.kind != ReviewFault::Kind::own_timeline) return "";
 
   // The factor suits the steady traffic, and the scenario's own traffic can be much lower.
   if (!design.traffic.changes.empty()) return "the scenario's own traffic";
-  return std::ranges::all_of(items_of_key(design, "expect"), can_model_judge) ? "" : key_phrase("expect");
+  return std::ranges::all_of(items_of_key(design, "expect"), can_judge) ? "" : key_phrase("expect");
 }
 
 bool slows_a_link(const Design& design, const ReviewFault& fault) {

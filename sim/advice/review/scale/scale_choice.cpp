@@ -53,7 +53,7 @@ ScaleModel model_for_slow_links(const Scenario& scenario, const ScaleModel& usua
   return model;
 }
 
-// Sets DesignScale::of_rows from the usual model. If no row with a fault can use it, the design runs at full size.
+// Sets DesignScale::of_rows from the usual model. If no row can use that model, the highest factor in use replaces it.
 void choose_models_of_rows(const Design& design, const Scenario& scenario, DesignScale& scale) {
   if (scale.usual.is_full_size()) return;
   const ScaleModel for_slow_links = model_for_slow_links(scenario, scale.usual);
@@ -61,6 +61,8 @@ void choose_models_of_rows(const Design& design, const Scenario& scenario, Desig
     const bool has_obstacle = !scale_obstacle_of_row(design, fault).empty();
     scale.of_rows.push_back(has_obstacle ? ScaleModel{} : slows_a_link(design, fault) ? for_slow_links : scale.usual);
   }
+  if (!std::ranges::contains(scale.of_rows, scale.usual))
+    scale.usual = *std::ranges::max_element(scale.of_rows, {}, &ScaleModel::highest_factor);
 }
 
 // A goal can keep most rows at full size. Returns the obstacle of one of them then, and otherwise an empty text.

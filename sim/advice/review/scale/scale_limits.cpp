@@ -5,6 +5,7 @@
 
 #include "core/protocol/batch.hpp"
 #include "sim/advice/review/design/producer_rates.hpp"
+#include "sim/run/world/keys/key_rotation.hpp"
 #include "sim/run/world/traffic.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
@@ -41,6 +42,12 @@ bool has_cost_of_poll(const MemberSpec& member) {
   return commits_synchronously || awaits_output || !member.process_poll.is_zero() || member.poll_every > Duration{};
 }
 
+// Whether a full poll, of the model or of the full size, can take a good part of max.poll.interval.ms.
+bool has_long_polls(const MemberSpec& member, std::int64_t factor) {
+  const std::int64_t records = std::max<std::int64_t>(member.config.max_poll_records, factor);
+  return 2 * records * mean_time_of(member.process) > member.config.max_poll_interval;
+}
+
 // The time for which the blocking retries of one failing record wait. Nothing means that it has no bound.
 std::optional<Duration> backoff_of_failed_record(const FailureSpec& failure) {
   const bool retries_until_success = failure.then == OnRecordFailure::retry;
@@ -67,7 +74,7 @@ LimitingKey key_that_limits(const MemberSpec& member, std::int64_t factor, std::
   const ConsumerConfig& config = member.config;
   if (member.manual || !is_time_kept(member.process, factor)) return "process";
   if (member.commit == CommitMode::sync_record) return "commit";
-  if (has_cost_of_poll(member) && !is_count_kept(config.max_poll_records, factor))
+  if ((has_cost_of_poll(member) || has_long_polls(member, factor)) && !is_count_kept(config.max_poll_records, factor))
     return config.client.is_librdkafka() ? "consume" : "max.poll.records";
   if (member.slow.given && !keeps_time_of_slow_records(member.slow, factor) &&
       !is_time_kept(member.slow.process, factor))
@@ -137,6 +144,12 @@ bool can_partitions_fill_buffer(const Scenario& scenario, const ProducerSpec& pr
   return !config.client.is_librdkafka() && 2 * partitions * config.batch_size > config.buffer_memory;
 }
 
+// The keys of a model are random within a partition, and their number has a limit.
+bool repeats_keys_too_soon(const Scenario& scenario, const ProducerSpec& producer) {
+  const bool differs = producer.key.kind == KeySpec::Kind::sequence || producer.key.keys > KeyRotation::kMostKeys;
+  return differs && has_group_that_reorders_keys(scenario, producer);
+}
+
 // The logs of a model have fewer batch headers and compress better, so they reach a limit of their size later.
 bool can_reach_retention_bytes(const Scenario& scenario, const ConnectedClients& part, const TopicSpec& topic) {
   constexpr double kSecondsOfLongRun = 900;
@@ -169,6 +182,7 @@ std::string limit_at_factor(const Scenario& scenario, const ConnectedClients& pa
     if (key.empty() && 2 * std::max(record_bytes, rare_high_value(producer.value_size)) > broker_limit)
       key = "value.size";
     if (key.empty() && can_partitions_fill_buffer(scenario, producer)) key = "buffer.memory";
+    if (key.empty() && repeats_keys_too_soon(scenario, producer)) key = "key";
     if (!key.empty()) return "the key " + std::string{key} + " of producer " + without_instance(producer.name);
   }
   return "";

@@ -88,16 +88,6 @@ void scale_record_size(const ValueScaler& scale, ProducerSpec& producer) {
   producer.value_size = {.first = bytes - without_value};
 }
 
-// Such a group can process the records of a key out of order, and the harm depends on how soon a key repeats.
-bool has_group_that_reorders_keys(const Scenario& scenario, const ProducerSpec& producer) {
-  return std::ranges::any_of(scenario.consumers, [&](const GroupSpec& group) {
-    const MemberSpec& member = group.prototype;
-    const bool reorders = !member.failure.retry_topics.empty() ||
-                          (member.workers.threads > 0 && member.workers.order == WorkerSpec::Order::none);
-    return reorders && reaches_group(scenario, producer, group);
-  });
-}
-
 std::optional<KeyRotationSpec> key_rotation_of(const Scenario& scenario, const ProducerSpec& producer,
                                                std::int64_t factor) {
   const bool hashes_keys = producer.key.keys > 1 && producer.partition.kind == PartitionChoice::Kind::partitioner &&
@@ -255,6 +245,15 @@ std::int64_t mean_record_bytes(const ProducerSpec& producer) {
 
 std::int64_t count_in_model(std::int64_t count, std::int64_t factor) {
   return std::max<std::int64_t>(1, (count + factor / 2) / factor);
+}
+
+bool has_group_that_reorders_keys(const Scenario& scenario, const ProducerSpec& producer) {
+  return std::ranges::any_of(scenario.consumers, [&](const GroupSpec& group) {
+    const MemberSpec& member = group.prototype;
+    const bool reorders = !member.failure.retry_topics.empty() ||
+                          (member.workers.threads > 0 && member.workers.order == WorkerSpec::Order::none);
+    return reorders && reaches_group(scenario, producer, group);
+  });
 }
 
 // A slow model record lacks the usual time of the other records that it stands for. That error is the share itself.

@@ -39,6 +39,10 @@ std::int64_t mean_record_bytes(const ProducerSpec& producer);
 /// A number of records in the model: `count / factor`, rounded, and at least 1.
 std::int64_t count_in_model(std::int64_t count, std::int64_t factor);
 
+/// Whether the producer's records reach a group that can process those of a key out of order. That harm depends on how
+/// soon a key repeats.
+bool has_group_that_reorders_keys(const Scenario& scenario, const ProducerSpec& producer);
+
 /// Whether the model makes slow records more frequent, and not slower. It does so if they are rare.
 bool keeps_time_of_slow_records(const SlowRecordSpec& slow, std::int64_t factor);
 

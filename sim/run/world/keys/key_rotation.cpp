@@ -23,9 +23,7 @@ std::vector<std::uint64_t> weights_of_keys(const KeySpec& spec) {
       weights[i] = (weights[i] - (i == 0 ? 0 : weights[i - 1])) >> kSpareBits;
     return weights;
   }
-  // More keys of equal weight would hardly change the shares of the partitions.
-  constexpr std::int64_t kMostKeys = 1 << 20;
-  const auto count = static_cast<std::size_t>(std::min(spec.keys, kMostKeys));
+  const auto count = static_cast<std::size_t>(std::min(spec.keys, KeyRotation::kMostKeys));
   if (spec.kind != KeySpec::Kind::hot) return std::vector<std::uint64_t>(count, kTotal / count);
   const auto hot = static_cast<std::uint64_t>(Wide{kTotal} * static_cast<Wide>(spec.shape.numerator) /
                                               static_cast<Wide>(spec.shape.denominator));

@@ -13,6 +13,9 @@ namespace kafkasim::sim {
 
 class KeyRotation {
  public:
+  /// More keys of equal weight would hardly change the shares of the partitions, so they are left out.
+  static constexpr std::int64_t kMostKeys = 1 << 20;
+
   /// The producer has ProducerSpec::key_rotation, several keys, and a partitioner that hashes them.
   explicit KeyRotation(const ProducerSpec& producer);
   /// The table takes long to compute, so all producers and runs with the same keys share it.

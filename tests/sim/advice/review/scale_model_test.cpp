@@ -107,6 +107,8 @@ TEST_CASE("the values of a design limit its factor", "[scale]") {
       {"", ", on.failure: { fail: 1%, retries: 2, backoff: 10ms, then: skip }", 10, "on.failure"},
       {"", ", on.failure: { fail: 1%, then: crash }", 1, "on.failure"},
       {"", ", workers: { threads: 4, pause.above: 400 records }", 25, "workers"},
+      {"", ", config: { max.poll.records: 430, max.poll.interval.ms: 700 }", 50, "max.poll.records"},
+      {", key: sequence(100)", ", workers: { threads: 2, order: none }", 1, "the key key"},
       {", value.size: 50KB", "", 10, "max.partition.fetch.bytes"},
       {", value.size: 1KB, config: { buffer.memory: 700000 }", "", 20, "buffer.memory"},
       {", config: { buffer.memory: 300000 }", "", 1, "buffer.memory"},
@@ -145,6 +147,17 @@ TEST_CASE("a key without a rule prevents a scale model", "[scale]") {
 TEST_CASE("a scale model can run each standard fault", "[scale]") {
   const Design design = review_of(design_text()).design;
   for (const ReviewFault& fault : design.faults) CHECK(scale_obstacle_of_row(design, fault) == "");
+}
+
+TEST_CASE("a row runs at full size if the model would change a timeout or a comparison", "[scale]") {
+  const auto obstacle = [](const std::string& text, const char* name) {
+    const Design design = review_of(text).design;
+    return scale_obstacle_of_row(design, *std::ranges::find(design.faults, name, &ReviewFault::name));
+  };
+  CHECK(obstacle(design_text("", ", config: { max.poll.interval.ms: 30000 }"), "slow-member").contains("slow"));
+  const std::string second_producer = " }, q: { topic: out, rate: 5/s";
+  CHECK(obstacle(design_text(second_producer, "", "review: { goals: { More: acked(p) > acked(q) } }"), "none") != "");
+  CHECK(obstacle(design_text(second_producer, "", "review: { goals: { Kept: in_log(p) >= acked(p) } }"), "none") == "");
 }
 
 TEST_CASE("a scale model judges only counts of records and long waits", "[scale]") {

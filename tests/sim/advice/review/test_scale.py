@@ -61,6 +61,11 @@ def test_a_harm_that_the_model_can_miss_is_tested_at_full_size(folder):
     assert only_run(folder, "broker-restarts", "enable.idempotence=false", goals="{ duplicates: null }")["scale"] == 1
 
 
+def test_threads_that_can_reorder_keys_are_tested_at_full_size(folder):
+    sets = ["key=uniform(20000)", "process=exp(10ms)", "consumers.billing.workers={ threads: 8, order: none }"]
+    assert only_run(folder, "none", *sets)["scale"] == 1
+
+
 def test_a_slowed_model_record_is_no_reason_for_a_failure(folder):
     assert only_run(folder, "slow-then-crash", "consumers.billing.client=librdkafka")["scale"] == 1
 
