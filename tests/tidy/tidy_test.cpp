@@ -140,6 +140,7 @@ TEST_CASE("the analysis and the presentation do not read message ids", "[tidy]")
       {"sim/present/files/test_verdict.cpp", R"(bug["id"])", "it is the id of a bug"},
       {"sim/analysis/claims/checker.cpp", "clause.id()", "it checks each clause against its own template"},
       {"sim/analysis/causes/waits/cause_shares.cpp", "by_sentence[", "it groups equal templates, and names none"},
+      {"sim/present/advice/review_text.cpp", "known.insert(", "it groups equal templates, and names none"},
   };
   std::string found;
   for (const SourceFile& file : files_below(

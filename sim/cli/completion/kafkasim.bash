@@ -104,9 +104,9 @@ _kafkasim() {
         --log --max-events --timeout" ;;
     review)
       options="
-        --variant --set --vary --seeds --fix --table --out --json --jobs --max-events --timeout --help"
+        --variant --set --vary --seeds --fix --scale --table --out --json --jobs --max-events --timeout --help"
       with_value="
-        --variant --set --vary --seeds --table --out -o --jobs --max-events --timeout" ;;
+        --variant --set --vary --seeds --scale --table --out -o --jobs --max-events --timeout" ;;
     new)
       options="
         --out --help"

@@ -133,6 +133,7 @@ complete -c kafkasim -n '__kafkasim_command review' -l set -r -f -d 'Change one 
 complete -c kafkasim -n '__kafkasim_command review' -l vary -r -f -d 'Compare several values, as in acks=0,1,all or members=1..4'
 complete -c kafkasim -n '__kafkasim_command review' -l seeds -r -f -d 'Run each fault with the random seeds from 1 to N, or from A to B. The default is 3, or one for each topic'
 complete -c kafkasim -n '__kafkasim_command review' -l fix -d 'Also search for changes that meet all goals'
+complete -c kafkasim -n '__kafkasim_command review' -l scale -r -f -d 'Let one simulated record stand for up to N records'
 complete -c kafkasim -n '__kafkasim_command review' -l table -r -F -d 'Write the table to this file, whose name ends in .csv or .md'
 complete -c kafkasim -n '__kafkasim_command review' -l out -r -F -d 'Also draw the table in this file'
 complete -c kafkasim -n '__kafkasim_command review' -l json -d 'Print every figure, goal and verdict as JSON'

@@ -56,10 +56,16 @@ class RateDemands {
     found_ = {.factor = round_factor_up_to(static_cast<std::int64_t>(rate / least_in_model)),
               .limit = "the low rate of " + owner};
   }
-  /// A transaction that ends after a time must have several records, or else the model would have fewer transactions.
-  void require_records_in_transaction(double rate, Duration span, const std::string& owner) {
-    constexpr double kLeastRecords = 2;
-    if (span > Duration{}) require(rate, kLeastRecords / as_seconds(span), "the transactions of " + owner);
+  /// A transaction ends after `records`, or after `span` if that number is 0.
+  void require_same_transactions(double rate, std::int64_t records, Duration span, const std::string& owner) {
+    // With fewer records in a span, the model would have fewer transactions.
+    constexpr double kLeastRecordsInSpan = 2;
+    // With more, the time of the commits limits the throughput, and the model's commits are a little faster.
+    constexpr double kMostCommitsPerSecond = 10;
+    if (records == 0)
+      require(rate, kLeastRecordsInSpan / as_seconds(span), "the transactions of " + owner);
+    else if (rate / static_cast<double>(records) > kMostCommitsPerSecond)
+      found_ = {.factor = 1, .limit = "the short transactions of " + owner};
   }
   LimitedFactor take() { return std::move(found_); }
 
@@ -77,8 +83,8 @@ void require_records_for_group(const GroupSpec& group, const ControlRun& control
   const std::string owner = "group " + group.name;
   demands.require(typical, kLeastRateOfInstance, owner);
   for (const MemberSpec& member : group.members) {
-    if (member.pipeline.transactional() && member.pipeline.records == 0)
-      demands.require_records_in_transaction(typical, member.pipeline.span, owner);
+    if (member.pipeline.transactional())
+      demands.require_same_transactions(typical, member.pipeline.records, member.pipeline.span, owner);
     const Ratio share = member.failure.records.share;
     if (!member.failure.has_failing_records() || share.numerator == 0) continue;
     // A member that forwards a record stops if the other topic is unavailable, so each member needs failing records.
@@ -184,8 +190,9 @@ LimitedFactor factor_with_enough_records(const Scenario& scenario, const Connect
     if (!has_own_rate(producer)) continue;
     const std::string owner = "producer " + without_instance(producer.name);
     demands.require(records_per_second(producer), kLeastRateOfInstance, owner);
-    if (producer.transaction && producer.transaction->records == 0)
-      demands.require_records_in_transaction(records_per_second(producer), producer.transaction->span, owner);
+    if (producer.transaction)
+      demands.require_same_transactions(records_per_second(producer), producer.transaction->records,
+                                        producer.transaction->span, owner);
   }
   return demands.take();
 }

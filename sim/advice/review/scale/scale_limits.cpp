@@ -24,6 +24,13 @@ bool is_count_kept(std::int64_t count, std::int64_t factor) {
   return count == 0 || std::abs(count_in_model(count, factor) * factor - count) * 20 <= count;
 }
 
+// A commit waits for the slowest broker that the transaction has written to, so the model must reach most brokers too.
+// `records` is 0 for a transaction that ends after a time.
+bool is_transaction_kept(std::int64_t records, std::int64_t factor) {
+  constexpr std::int64_t kLeastRecords = 10;
+  return records == 0 || (is_count_kept(records, factor) && records / factor >= kLeastRecords);
+}
+
 // A large design has such a value every few seconds.
 std::int64_t rare_high_value(const DistributionSpec& spec) { return distribution_of(spec).quantile(99'999, 100'000); }
 
@@ -81,7 +88,7 @@ LimitingKey key_that_limits(const MemberSpec& member, std::int64_t factor, std::
     return "slow.records";
   if (!is_failure_handling_kept(member.failure, factor)) return "on.failure";
   if (!is_backpressure_kept(member.workers, factor)) return "workers";
-  if (!is_count_kept(member.pipeline.records, factor)) return "transaction";
+  if (!is_transaction_kept(member.pipeline.records, factor)) return "transaction";
   // A fetch always returns one batch, so a larger record would let it carry more than at full size.
   if (2 * model_record_bytes > config.max_partition_fetch_bytes) return "max.partition.fetch.bytes";
   if (2 * model_record_bytes > config.fetch_max_bytes) return "fetch.max.bytes";
@@ -95,7 +102,7 @@ LimitingKey key_that_limits(const ProducerSpec& producer, std::int64_t factor, s
   constexpr std::int64_t kLeastRecordsInBuffer = 32;
   const ProducerConfig& config = producer.config;
   if (has_own_rate(producer) && !is_fixed_rate(producer.rate)) return "rate";
-  if (producer.transaction && !is_count_kept(producer.transaction->records, factor)) return "transaction";
+  if (producer.transaction && !is_transaction_kept(producer.transaction->records, factor)) return "transaction";
   // The model has only the mean size, so it lacks the rare records that are too large.
   if (2 * rare_high_value(producer.value_size) > config.max_request_size) return "value.size";
   const bool is_java = !config.client.is_librdkafka();

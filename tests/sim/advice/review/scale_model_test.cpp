@@ -112,7 +112,7 @@ TEST_CASE("the values of a design limit its factor", "[scale]") {
       {", value.size: 50KB", "", 10, "max.partition.fetch.bytes"},
       {", value.size: 1KB, config: { buffer.memory: 700000 }", "", 20, "buffer.memory"},
       {", config: { buffer.memory: 300000 }", "", 1, "buffer.memory"},
-      {", transaction: { every: 25 records }, config: { transactional.id: tx }", "", 25, "transaction"},
+      {", transaction: { every: 250 records }, config: { transactional.id: tx }", "", 25, "transaction"},
   };
   for (const Row& row : kRows) {
     INFO(row.producer << row.group);
@@ -140,7 +140,7 @@ TEST_CASE("a key without a rule prevents a scale model", "[scale]") {
   CHECK(obstacle(design_text(", headers: { trace: 5B }, config: { acks: 1, linger.ms: 9 }")).empty());
   CHECK(scale_rule_of_setting("client.id") == ScaleRule::ignored);
   CHECK(obstacle(design_text(", timestamps: -2h")).contains("timestamps"));
-  CHECK(obstacle(design_text("", ", slow.records: { keys: [k1], process: 1s }")).contains("keys"));
+  CHECK(obstacle(design_text(", key: uniform(5)", ", slow.records: { keys: [k1], process: 1s }")).contains("keys"));
   CHECK(obstacle(design_text("", "", "cluster: { config: { log.flush.interval.messages: 1 } }")).contains("flush"));
 }
 

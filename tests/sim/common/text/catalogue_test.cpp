@@ -60,7 +60,9 @@ Ids literal_ids() {
       add_literals(test::read_text(file.path().string()), literals);
   }
   for (const Template& entry : templates()) prefixes.insert(first_word(entry.id));
-  Ids others{"run.failed", "run.not_taken", "run.throughput", "state.store"};
+  Ids others{"run.failed",          "run.not_taken",          "run.throughput",
+             "state.store",         "state.store.persistent", "state.store.num.standby.replicas",
+             "slow.records.process"};
   for (const std::string rows : {"broker", "topic", "client", "other"})
     add_literals(test::read_text(test::source_path("core/protocol/settings/" + rows + "_rows.cpp")), others);
   add_literals(test::read_text(test::source_path("sim/scenario/schema/librdkafka_settings.inc")), others);
