@@ -130,7 +130,8 @@ kafkasim_test(same_numbers ${python} ${here}/scenarios/same_numbers.py ${program
               ${PROJECT_SOURCE_DIR}/scenarios/groups/rolling-deploy.yaml)
 kafkasim_test(recount ${python} ${here}/commands/recount/check ${program} --seeds 1..3
               ${here}/commands/recount/mixed-isolation-levels.yaml ${here}/commands/recount/dead-letters.yaml
-              ${here}/commands/recount/compacted-while-held.yaml)
+              ${here}/commands/recount/compacted-while-held.yaml ${here}/commands/recount/lost-markers.yaml
+              ${here}/commands/recount/discarded-log.yaml)
 kafkasim_test(reality ${python} ${here}/reality/compare.py --check leader-crash.acks-1.01 --program ${program})
 kafkasim_test(recorded_lessons ${python} ${here}/reality/lessons.py --check tests/reality/recorded/readme-example.yaml
   --program ${program})

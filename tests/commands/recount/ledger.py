@@ -4,9 +4,11 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 
 # The first one that applies to a copy of a record decides.
-BY_COPY = ["waiting", "dropped", "skipped", "deleted", "before_start", "compacted", "aborted", "not_meant"]
+BY_COPY = [
+    "waiting", "dropped", "skipped", "deleted", "before_start", "compacted", "lost_commit", "aborted", "not_meant"
+]
 STATE = dict.fromkeys(["compacted", "aborted"], "not_meant") | dict.fromkeys(
-    ["dropped", "skipped", "deleted", "before_start"], "missing"
+    ["dropped", "skipped", "deleted", "before_start", "lost_commit"], "missing"
 )
 
 
@@ -47,8 +49,9 @@ def copy_fate(trace, group, partition, offset, entry):
         fate = "before_start" if entry.batch or (deleted and group.starts_at_beginning) else "not_meant"
     else:
         fate = "skipped" if offset < position else "deleted" if deleted else "waiting"
-    if entry.outcome == "abort":
-        return "aborted", fate == "skipped" and not compacted and not reading.passed_with_read_committed(offset, entry)
+    if entry.outcome == "abort" or trace.leader_log(partition).has_abort_marker(entry):
+        is_skipped = fate == "skipped" and not compacted and not reading.passed_with_read_committed(offset, entry)
+        return "aborted" if entry.outcome == "abort" else "lost_commit", is_skipped
     return "compacted" if compacted else fate, fate == "skipped" and not compacted
 
 
