@@ -76,6 +76,11 @@ std::expected<WhySubject, std::string> read_subject(const std::string& text) {
   if (const std::optional<std::size_t> expectation = positive_number(text))
     return WhySubject{.text = text, .expectation = *expectation};
 
+  // A label can contain a colon, as in "missing: never stored".
+  if (text.contains(": "))
+    if (const FigureRow* row = find_figure(text); row != nullptr && row->label.contains(':'))
+      return named_subject(text, text).value();
+
   // The other forms are WORD and WORD:NUMBER. A colon inside parentheses belongs to the name of a client.
   const std::size_t colon = text.substr(0, text.find('(')).find(':');
   const std::string word = text.substr(0, colon);

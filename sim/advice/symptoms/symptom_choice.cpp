@@ -126,28 +126,17 @@ std::optional<Symptom> symptom_of_kind(const Result& result, SymptomKind kind, s
   return with_listed_problem(result, std::move(symptom));
 }
 
-// The figure of the most frequent reason why records are missing in a group, or `missing_records` if there is none.
-Figure main_reason_for_missing_records(const Result& result, const std::string& client) {
-  Figure reason = Figure::missing_records;
-  std::int64_t most = 0;
+// The value to explain if the user asks for `asked`. The missing records of a group are a sum, so their most frequent
+// reason in that group is explained.
+std::optional<FigureValue> explained_value(const Result& result, Figure asked, const std::string& client) {
+  std::optional<FigureValue> highest = highest_value(result, figure_for_client(result, asked, client), client);
+  if (!highest || highest->figure != Figure::missing_records) return highest;
+  std::optional<FigureValue> main_reason;
   for (const FigureValue& value : figure_values(result)) {
-    const bool is_of_client = client.empty() || value.client == client;
-    if (is_missing_reason(value.figure) && is_of_client && value.amount > most) {
-      most = value.amount;
-      reason = value.figure;
-    }
+    const bool is_reason = is_missing_reason(value.figure) && value.client == highest->client;
+    if (is_reason && (!main_reason || value.amount > main_reason->amount)) main_reason = value;
   }
-  return reason;
-}
-
-// The figure to explain if the user asks for `asked`. The names of a pipeline's figures `missing` and `twice` also
-// stand for the corresponding figures of a group.
-Figure explained_figure(const Result& result, Figure asked, const std::string& client) {
-  if (asked == Figure::missing_records) return main_reason_for_missing_records(result, client);
-  if (asked != Figure::missing && asked != Figure::twice) return asked;
-  const bool pipeline_has_figure = highest_value(result, asked, client).has_value();
-  if (pipeline_has_figure) return asked;
-  return asked == Figure::twice ? Figure::processed_twice : main_reason_for_missing_records(result, client);
+  return main_reason;
 }
 
 // The sections of the summary whose figures a finding on lag or latency can explain.
@@ -258,11 +247,19 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
   return std::nullopt;
 }
 
+Figure figure_for_client(const Result& result, Figure named, const std::string& client) {
+  if (named != Figure::missing && named != Figure::twice) return named;
+  const bool pipeline_has_figure = highest_value(result, named, client).has_value();
+  if (pipeline_has_figure) return named;
+  return named == Figure::twice ? Figure::processed_twice : Figure::missing_records;
+}
+
 std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const std::string& client) {
-  figure = explained_figure(result, figure, client);
+  const std::optional<FigureValue> value = explained_value(result, figure, client);
+  if (!value || value->amount == 0) return std::nullopt;
+  figure = value->figure;
   const FigureRow& row = row_of(figure);
-  const std::optional<FigureValue> value = highest_value(result, figure, client);
-  if (!row.why || !value || value->amount == 0) return std::nullopt;
+  if (!row.why) return std::nullopt;
   // Records that were only at risk have come to no harm, so they have no finding.
   if (figure == Figure::at_risk) return Symptom{.kind = *row.why, .client = value->client, .figure = figure};
   std::optional<Symptom> symptom;

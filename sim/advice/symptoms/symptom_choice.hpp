@@ -17,8 +17,13 @@ std::optional<Symptom> asked_symptom(const Result& result, const WhySubject& sub
 std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
                                      const std::string& client);
 
+/// The figure that `named` means for this client. The metrics `missing` and `twice` name figures of a pipeline. They
+/// mean the corresponding figures of a group if the client is no pipeline.
+Figure figure_for_client(const Result& result, Figure named, const std::string& client);
+
 /// The symptom behind the highest value of a figure of the summary. If Result::problems does not list the figure, a
 /// symptom of the same kind answers. Returns nothing if the value is 0, or if the figure measures no problem.
+/// For the sum of a group's missing records, Symptom::figure is the most frequent reason.
 std::optional<Symptom> figure_symptom(const Result& result, Figure figure, const std::string& client);
 
 /// The symptom that stands for an entry of Result::problems. select() returns the finding of its largest part.

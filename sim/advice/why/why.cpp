@@ -105,6 +105,7 @@ class WhyProcedure {
   NoAnswer no_answer() const {
     const Scenario& first_variant = *question_.variants.front();
     NoAnswer none{.subject = subject_, .client = variants_.client, .results = variants_.results};
+    none.subject.figure = figure_for_client(none.results.front(), subject_.figure, none.client);
     for (const Result& result : none.results)
       if (none.caveat.empty()) none.caveat = caveat_of(result);
     none.from_journal = first_variant.outside != nullptr;
@@ -122,6 +123,9 @@ class WhyProcedure {
     if (has_example_record)
       begin_record_history(variant, {.producer = answer.finding.client, .index = answer.finding.example}, answer);
     answer.states_figure = subject_.figure != Figure::none;
+    // The symptom can cover only a part of the named figure, or belong to a producer instead of the named group.
+    if (const std::string& client = variants_.client; answer.states_figure)
+      answer.figure = highest_value(result, figure_for_client(result, subject_.figure, client), client);
     if (!answer.states_figure && is_other_kind_than_asked(answer.symptom.kind))
       answer.absent_problem = {"why.nearest-harm", {{"subject", subject_.text}, {"of", variants_.client}}};
     complete(variant, answer);

@@ -35,6 +35,14 @@ producers:
   q: { topic: t, rate: 1/s }
 timeline: [{ at: 5s, crash: leader of t-0 }]
 """
+# Both groups miss 24 failed records. The group `late` also misses 41 records from before its start.
+MISSING = """name: missing
+duration: 10s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 10/s, config: { request.timeout.ms: 500, delivery.timeout.ms: 1000 } } }
+consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } }, late: { topics: [t], start: 1s } }
+timeline: [{ at: 6s, isolate: p, for: 3s }]
+"""
 KEYS = """name: order
 start: warm
 duration: 25s
@@ -121,6 +129,19 @@ def test_a_value_that_hides_a_harm_gets_a_warning(kafkasim, scenario, lines, mea
 def test_why_takes_the_client_from_a_printed_label(kafkasim, subject, metric):
     answer = json.loads(kafkasim("why", ONE_LEADER, subject, "--json", "--seeds", "0").stdout)
     assert answer["figure"]["metric"] == metric
+
+
+@pytest.mark.parametrize(("subject", "metric", "value", "harm"), [
+    ("missing for any reason (late)", "missing(late)", 65, "passed over"),
+    ("missing", "missing(late)", 65, "passed over"),
+    ("missing(g)", "missing(g)", 24, "failed"),
+    ("missing_failed(late)", "missing_failed(late)", 24, "failed"),
+    ("missing: sent before the start (late)", "missing_before_start(late)", 41, "passed over"),
+    ("twice(g)", "twice(g)", 0, None),
+])
+def test_why_states_the_named_figure_of_the_named_group(kafkasim, subject, metric, value, harm):
+    answer = json.loads(kafkasim("why", MISSING, subject, "--json", "--seeds", "0").stdout)
+    assert (answer["figure"]["metric"], answer["figure"]["value"], answer["harm"]) == (metric, value, harm)
 
 
 def test_why_knows_the_label_of_the_producers_of_a_group(kafkasim):
