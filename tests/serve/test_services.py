@@ -129,7 +129,8 @@ def test_the_verdicts_of_services_that_only_write(tmp_path):
     assert [statuses(waits)[name] for name in schedules] == ["reported", "reported", "ok", "ok"]
     assert (bugs(waits), bugs(flushes)) == (set(), {("ignored-error", True)})
     assert bugs(neither) == {("ignored-error", True), ("missing", True)}
-    name, bug = findings(neither)[0]
+    # The timing decides how many schedules lose records, and thus which of the two findings is the first.
+    [(name, bug)] = [finding for finding in findings(neither) if finding[1]["id"] == "missing"]
     assert (name, "flush" in bug["cure"], "SIGTERM" in bug["cure"]) == ("sigterm-after-command", True, True)
 
 

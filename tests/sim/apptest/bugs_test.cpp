@@ -8,6 +8,7 @@
 #include "sim/apptest/cure_choice.hpp"
 #include "sim/apptest/cures.hpp"
 #include "sim/apptest/outputs.hpp"
+#include "sim/apptest/verdict.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 #include "tests/support/catch.hpp"
 
@@ -149,6 +150,22 @@ TEST_CASE("the cure for the loop of kafka-python also says when to commit", "[ap
   relay.group().set("premature_commits", 1);
   CHECK(relay.finding("kill-during-work").causes.general ==
         say("test.cure.commit-in-loop") + " " + library_cure(Cure::commit, {"kafka-python"}));
+}
+
+TEST_CASE("the first finding has the cause that explains the most schedules", "[apptest]") {
+  const auto ranks = [](const std::vector<std::string>& bug_of_each_schedule) {
+    std::vector<ScheduleResult> schedules;
+    for (const std::string& id : bug_of_each_schedule) {
+      const std::string name = "schedule " + std::to_string(schedules.size());
+      schedules.push_back({.schedule = {name, name}, .bugs = {{.id = id, .evidence = "", .causes = {.shown = {id}}}}});
+    }
+    decide_verdict(schedules);
+    std::vector<int> found;
+    for (const ScheduleResult& result : schedules) found.push_back(result.bugs.front().rank);
+    return found;
+  };
+  CHECK(ranks({"ignored-error", "missing", "missing"}) == std::vector{2, 1, 0});
+  CHECK(ranks({"ignored-error", "missing"}) == std::vector{1, 2});
 }
 
 TEST_CASE("an unknown library gets a notice before the options of Java", "[apptest]") {
