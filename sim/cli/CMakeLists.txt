@@ -6,11 +6,12 @@ kafkasim_module(cli
     command_help.cpp command_line.cpp compare_command.cpp cost_meter.cpp drill_command.cpp explore_command.cpp
     import/import_command.cpp import/import_trial.cpp inspected_runs.cpp interrupt.cpp learn/exercise_command.cpp
     learn/exercise_text.cpp learn/explain_command.cpp learn/learn_command.cpp learn/pager.cpp learn/playground.cpp
-    learn/prompt.cpp learn/rehearsal.cpp list_command.cpp new_command.cpp output/output_file.cpp
-    output/table_output.cpp page_output.cpp plot/picture_command.cpp plot/picture_file.cpp plot/plot_command.cpp
-    report_command.cpp reported_load.cpp review/review_command.cpp rules_command.cpp run_command.cpp run_output.cpp
-    saved_run.cpp serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp shrink_command.cpp
-    start_date.cpp state_command.cpp sweep_command.cpp temporary_result.cpp why_command.cpp)
+    learn/prompt.cpp learn/rehearsal.cpp list_command.cpp new_command.cpp output/output_file.cpp output/table_output.cpp
+    page_output.cpp plot/picture_command.cpp plot/picture_file.cpp plot/plot_command.cpp report_command.cpp
+    reported_load.cpp review/boundary_command.cpp review/comparison_command.cpp review/review_command.cpp
+    review/review_loading.cpp review/review_output.cpp rules_command.cpp run_command.cpp run_output.cpp saved_run.cpp
+    serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp shrink_command.cpp start_date.cpp
+    state_command.cpp sweep_command.cpp temporary_result.cpp why_command.cpp)
 
 # The program looks for scenarios and plot scripts relative to itself first, and then in these two folders.
 include(GNUInstallDirs)

@@ -72,7 +72,8 @@ std::span<const CommandText> command_texts() {
        "other standard faults. It needs no timeline. Each fault runs three times, with another seed, target and time. "
        "The table has the worst harm to records, write outage, partition pause, lag and recovery time. By default no "
        "record may be missing, duplicated or out of order, and the clients must recover within 60 s.\n\n"
-       "`--fix` finds changes that meet the goals. Variants and `--vary` give one column for each design. "
+       "`--fix` finds changes that meet the goals, and `--boundary` the smallest size or the highest load. With two "
+       "files, the review shows what got better or worse. Variants and `--vary` give one column for each design. "
        "`--fault NAME` repeats a row in `run`, `why`, `plot`, `report`, `state` and `playground`.",
        {{"Review the cluster of a lesson", "kafkasim review a-member-joins --variant eager"},
         {"Write a page for your team", "kafkasim review a-member-joins --table review.md"}},

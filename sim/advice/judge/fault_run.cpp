@@ -8,6 +8,7 @@
 #include "sim/advice/judge/failure_cause.hpp"
 #include "sim/advice/judge/measured_text.hpp"
 #include "sim/api/run.hpp"
+#include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/table/measurements.hpp"
 #include "sim/scenario/model/client_names.hpp"
 
@@ -54,6 +55,27 @@ std::map<std::string, std::int64_t> aborted_unsent(const Scenario& variant, cons
     if (figures.exceptions.contains(exception)) records[without_instance(name)] += figures.exceptions.at(exception);
   }
   return records;
+}
+
+// The first entry that disturbs the run, such as a crash or a higher rate. A pause only prepares a fault.
+Instant begin_of_first_fault(const Scenario& variant, const Result& result) {
+  Instant begin = kNever;
+  for (std::size_t i = 0; i < result.timeline.size(); ++i) {
+    const Verb& verb = variant.timeline[i].verb();
+    if (!verb.only_observes && !verb.no_aftermath) begin = std::min(begin, result.timeline[i].at.value_or(kNever));
+  }
+  return begin == kNever ? kStart : begin;
+}
+
+std::vector<RaisedAlert> raised_alerts(const Scenario& variant, const Result& result) {
+  std::vector<RaisedAlert> alerts;
+  if (!result.monitoring) return alerts;
+  const Instant begin = begin_of_first_fault(variant, result), end = kStart + result.traffic;
+  for (const AlertFigures& alert : result.monitoring->alerts) {
+    if (alert.firing >= begin && alert.firing <= end) alerts.push_back({alert.name, alert.firing - begin});
+    if (alert.firing > end && alert.pending <= end && alert.end >= end) alerts.push_back({alert.name});
+  }
+  return alerts;
 }
 
 bool is_latency_breakdown(const FigureValue& value) {
@@ -127,7 +149,8 @@ FaultRun run_fault(const Scenario& variant, std::uint64_t seed, const JudgedGoal
                .figures = figure_values(*result),
                .warnings = result->warnings,
                .idle_entries = idle_entries(variant, *result),
-               .aborted_unsent = aborted_unsent(variant, *result)};
+               .aborted_unsent = aborted_unsent(variant, *result),
+               .alerts = raised_alerts(variant, *result)};
   for (const ExpectationResult& check : result->expectations)
     for (const std::size_t goal : goals_of_check(variant, goals, check))
       run.checks.push_back({.goal = goal, .condition = check.condition, .measured = check.measured});

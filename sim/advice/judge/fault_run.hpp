@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -47,6 +48,14 @@ struct MeasuredCheck {
   Value measured{};                         // of the condition's left side
 };
 
+/// One period in which the condition of an alert was true, before the traffic ended.
+struct RaisedAlert {
+  std::string name;
+  /// From the begin of the first fault, or else of the run, until the alert fired. There is none for an alert that was
+  /// still pending when the traffic ended.
+  std::optional<Duration> delay{};
+};
+
 struct FaultRun {
   bool is_finished = false;   // false if JudgeHost::go_on has stopped the run
   bool is_explained = false;  // the run has looked for the causes of its failures
@@ -60,6 +69,7 @@ struct FaultRun {
   /// For each transactional producer, the failed records that an abort removed before they were sent.
   std::map<std::string, std::int64_t> aborted_unsent{};
   std::vector<MeasuredCheck> checks{};
+  std::vector<RaisedAlert> alerts{};  // in the order in which they fired; none has fired before the first fault
 };
 
 /// Says to which goal each expectation of a scenario belongs.

@@ -40,7 +40,7 @@ std::vector<EntrySet> masking_candidates(std::size_t entry, const Finding& findi
                                          const std::vector<std::size_t>& suspects) {
   EntrySet other_blamed = finding.entries;
   other_blamed.erase(entry);
-  EntrySet other_suspects{suspects.begin(), suspects.end()};
+  EntrySet other_suspects{std::from_range, suspects};
   other_suspects.erase(entry);
 
   std::vector<EntrySet> candidates;

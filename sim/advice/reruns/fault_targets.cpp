@@ -52,7 +52,7 @@ void add_counted_fact(std::string fact, std::set<std::string>& facts) {
   facts.insert(fact);
 }
 
-// Adds the assignments of the hosts that the timeline entry with this index has struck.
+// Adds the assignments of the hosts that the timeline entry with this index has affected.
 //
 // If the entry names brokers, a change that moves replicas off these brokers only avoids the fault. The facts then also
 // count the brokers that replicate each topic. For a rack, the brokers are not counted, because moving replicas

@@ -14,7 +14,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// The machines that each timeline entry has struck.
+// The machines that each timeline entry has affected.
 using StruckHosts = std::vector<std::vector<std::string>>;
 
 StruckHosts struck_hosts(const Result& result) {

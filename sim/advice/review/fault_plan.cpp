@@ -9,6 +9,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/monitoring_spec.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -162,7 +163,10 @@ FaultPlan plan_with_targets(const Design& design, const ReviewFault& fault, cons
   for (const FaultTarget& target : chosen.targets) add_entries(fault, target, timeline);
   if (fault.backlog) add_backlog(design, chosen.targets.front().begin, *fault.backlog, timeline);
   FaultPlan plan = chosen.plan;
-  set_steady_run(design, fault, std::max(min_duration, duration_for_timeline(timeline)), plan);
+  // An alert on a count, such as that of the dead letters, needs a scrape after the fault.
+  const auto& monitoring = design.scenario->monitoring;
+  const Duration last_scrape = monitoring && !monitoring->alerts.empty() ? monitoring->every : Duration{};
+  set_steady_run(design, fault, std::max(min_duration, duration_for_timeline(timeline) + last_scrape), plan);
   plan.timeline = yaml_text(timeline, YamlStyle::one_line);
   set_key(plan, "timeline", std::move(timeline));
   return plan;
@@ -189,6 +193,14 @@ FaultPlan plan_baseline(const Design& design, Instant end) {
   FaultPlan plan;
   set_steady_run(design, design.faults[kRowWithoutFault], end - kStart, plan);
   remove_keys(plan, {"recovery"});
+  return plan;
+}
+
+FaultPlan plan_control(const Design& design, const Baseline& baseline, Node timeline, Duration duration) {
+  FaultPlan plan;
+  set_steady_run(design, design.faults[kRowWithoutFault], duration, plan);
+  set_key(plan, "timeline", std::move(timeline));
+  add_recovery(design, baseline, TrafficEnd::at_duration, plan);
   return plan;
 }
 

@@ -18,6 +18,9 @@ namespace kafkasim::sim {
 /// The run without a fault, with traffic until `end`.
 FaultPlan plan_baseline(const Design& design, Instant end);
 
+/// A run with this timeline and length, for a control of a scale model. `baseline` gives the limits of the recovery.
+FaultPlan plan_control(const Design& design, const Baseline& baseline, Node timeline, Duration duration);
+
 /// An own fault at the earliest time, whether it affects a record or not. The plan is only loaded, to find errors.
 FaultPlan plan_draft(const Design& design, const ReviewFault& fault);
 

@@ -181,7 +181,7 @@ class FaultLeaderChooser {
     for (const ObservedWork& partition : cycle_[run].work.partitions)
       if (partition.is_internal() && location_of(partition) == location_of(target))
         picked_names_.insert(partition.owner);
-    topics_affected_so_far_.insert(chosen.affected_topics.begin(), chosen.affected_topics.end());
+    topics_affected_so_far_.insert_range(chosen.affected_topics);
   }
 
   const Design& design_;

@@ -127,7 +127,10 @@ ReviewedRun PlanRunner::run(FaultPlan plan, EventObserver* observer) const {
 
 void PlanRunner::judge(const Scenario& scenario, ReviewedRun& reviewed) const {
   reviewed.harms = harms_to_records(scenario, reviewed.outcome);
-  if (baseline_ != nullptr) remove_usual_harms(baseline_->run, acked_record_ratio(reviewed, baseline_->run), reviewed);
+  if (baseline_ != nullptr) {
+    remove_usual_harms(baseline_->run, acked_record_ratio(reviewed, baseline_->run), reviewed);
+    remove_usual_alerts(baseline_->run, reviewed);
+  }
   // The records that a group skips at its start do not depend on the length of the run.
   if (cold_start_) remove_usual_harms(*cold_start_, /*record_ratio=*/1, reviewed);
   judge_figures(request_.design.goals, request_.requested_fault(), reviewed.harms, reviewed.outcome);

@@ -31,7 +31,7 @@ ReviewOutcome run_review(Review pending, const ReviewChoice& choice, const Judge
   check_own_faults(review);
   try {
     for (DesignReview& reviewed : review.designs)
-      reviewed.scale = choose_scale(review.source, reviewed.design, choice.scale, host);
+      if (reviewed.baselines.empty()) reviewed.scale = choose_scale(review.source, reviewed.design, choice.scale, host);
     if (listener.scales_are_known) listener.scales_are_known(review);
     run_rows(review, choice.seeds, only_fault, host);
     if (listener.rows_are_known) listener.rows_are_known(review);

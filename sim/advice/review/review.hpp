@@ -33,7 +33,7 @@ struct ReviewListener {
 };
 
 /// `pending` comes from prepare_review(). Throws OutputError for an unknown fault, and for an invalid fault or goal
-/// under the key `review`.
+/// under the key `review`. A design that has baselines from an earlier call keeps them, and its scale.
 ReviewOutcome run_review(Review pending, const ReviewChoice& choice, const JudgeHost& host,
                          const ReviewListener& listener = {});
 

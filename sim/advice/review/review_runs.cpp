@@ -1,6 +1,7 @@
 #include "sim/advice/review/review_runs.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <set>
 #include <span>
 #include <utility>
@@ -175,6 +176,25 @@ std::optional<Review> prepare_review(ReviewSource source, Diagnostics& diagnosti
   }
   if (diagnostics.has_errors()) return std::nullopt;
   return review;
+}
+
+std::expected<Review, std::string> prepare_changed_review(const Review& original, const std::string& variant,
+                                                          Overrides overrides) {
+  const auto first_error_in = [](const std::vector<Diagnostic>& findings) {
+    const auto error = std::ranges::find(findings, Diagnostic::Severity::error, &Diagnostic::severity);
+    return std::unexpected{error == findings.end() ? "the file lacks the variant" : error->message};
+  };
+  ReviewSource source = original.source;
+  source.overrides = std::move(overrides);
+  source.variants.clear();
+  Loaded loaded = load_scenario(source.file, source.text, {.overrides = source.overrides, .variants = {variant}});
+  for (Scenario& scenario : loaded.scenarios)
+    if (scenario.variant == variant) source.variants.push_back(std::make_shared<const Scenario>(std::move(scenario)));
+  if (source.variants.empty()) return first_error_in(loaded.diagnostics);
+  Diagnostics diagnostics;
+  std::optional<Review> review = prepare_review(std::move(source), diagnostics);
+  if (!review) return first_error_in(diagnostics.sorted());
+  return *std::move(review);
 }
 
 void check_own_faults(const Review& review) {

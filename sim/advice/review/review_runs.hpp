@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,6 +15,10 @@ namespace kafkasim::sim {
 /// Reads the designs, and runs nothing yet. Returns nothing if `diagnostics` gets an error. Throws OutputError if
 /// the scenario has no traffic.
 std::optional<Review> prepare_review(ReviewSource source, Diagnostics& diagnostics);
+
+/// Loads one variant of the review's file with other overrides. Returns the first error if that design is invalid.
+std::expected<Review, std::string> prepare_changed_review(const Review& original, const std::string& variant,
+                                                          Overrides overrides);
 
 /// Loads each fault under `review.faults`, without running it. Throws OutputError for an invalid one.
 void check_own_faults(const Review& review);

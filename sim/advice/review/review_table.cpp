@@ -134,6 +134,7 @@ RowVerdict DesignReview::verdict() const {
 }
 
 RowVerdict Review::verdict() const {
+  if (deciding_design) return designs[*deciding_design].verdict();
   std::vector<RowVerdict> verdicts;
   verdicts.reserve(designs.size());
   for (const DesignReview& reviewed : designs) verdicts.push_back(reviewed.verdict());

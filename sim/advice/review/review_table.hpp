@@ -61,6 +61,8 @@ struct DesignReview {
   DesignScale scale{};
   /// The runs without a fault. A run with a fault needs those of its own scale.
   std::map<ScaleModel, BaselineCycles> baselines{};
+  /// The heading of the design's column, such as the name of its file. If it is empty, the variant has the name.
+  std::string heading{};
 
   /// Makes the rows from the runs with these seeds. A row that lacks the run of a seed is pending.
   void fill_rows(SeedRange seeds);
@@ -79,8 +81,10 @@ struct Review {
   /// The search for a fix has proposed the design. If the design cannot run, its rows are not tested, and nothing is
   /// thrown.
   bool is_trial = false;
+  /// The design whose verdict is that of the review, such as the new one of two files.
+  std::optional<std::size_t> deciding_design{};
 
-  /// Combines the verdicts of the designs in the same order as DesignReview::verdict().
+  /// Without a deciding design, it combines the verdicts of the designs in the same order as DesignReview::verdict().
   RowVerdict verdict() const;
 };
 

@@ -73,6 +73,13 @@ double acked_record_ratio(const ReviewedRun& run, const ReviewedRun& usual) {
   return static_cast<double>(records) / static_cast<double>(usual_records);
 }
 
+void remove_usual_alerts(const ReviewedRun& usual, ReviewedRun& run) {
+  std::erase_if(run.outcome.alerts, [&](const RaisedAlert& alert) {
+    return std::ranges::any_of(usual.outcome.alerts,
+                               [&](const RaisedAlert& other) { return other.name == alert.name && other.delay; });
+  });
+}
+
 void remove_usual_harms(const ReviewedRun& usual, double record_ratio, ReviewedRun& run) {
   for (ReviewedHarm& harm : run.harms) harm.value.amount = amount_added_by_fault(harm.value, usual, record_ratio);
   std::erase_if(run.harms, [](const ReviewedHarm& harm) { return harm.value.amount == 0; });

@@ -14,4 +14,7 @@ double acked_record_ratio(const ReviewedRun& run, const ReviewedRun& usual);
 /// runs fail stays a failure of `run` only if the fault has added to one of its metrics.
 void remove_usual_harms(const ReviewedRun& usual, double record_ratio, ReviewedRun& run);
 
+/// Removes the alerts that fire without the fault too.
+void remove_usual_alerts(const ReviewedRun& usual, ReviewedRun& run);
+
 }  // namespace kafkasim::sim

@@ -299,17 +299,29 @@ void describe_review(CLI::App& review, Arguments& arguments) {
   ReviewOptions& options = arguments.review;
   review.add_option("FILE", options.file, "A scenario file or the name of a lesson. `-` is standard input.")
       ->required();
+  review.add_option("NEW", options.new_file, "A changed scenario. The review then shows what differs from FILE.");
   add(review, "--variant", "NAME", options.variants, "Review only this variant. You can repeat this option.");
   add_sets(review, options.overrides);
   add_vary(review, options.overrides);
   add(review, "--seeds", "N|A..B", arguments.seeds,
       "Run each fault with the random seeds from 1 to N, or from A to B. The default is 3, or one for each topic.")
       ->check([](const std::string& text) { return check_seeds(text, kMostReviewSeeds); });
-  review.add_flag("--fix", options.fix, "Also search for changes that meet all goals. No file is changed.");
+  add(review, "--fault", "NAME", options.fault, "Run only this fault, such as `zone`, and the row without a fault.");
+  review.add_flag("--fix", options.fix, "Also search for changes that meet all goals. No file is changed.")
+      ->excludes("NEW");
+  add(review, "--boundary", "PATH=LOW..HIGH", options.boundary,
+      "Search this range for the values with which all goals hold, as in `billing.members=4..24`. `load=1..4` "
+      "multiplies all rates.")
+      ->excludes("NEW", "--fix", "--vary");
+  add(review, "--precision", "STEP", options.precision,
+      "The distance at which the search stops (default: 1 for a count, 0.1 for `load`, or about 1/200 of the range).")
+      ->needs("--boundary");
   add(review, "--scale", "N", options.scale,
       "Let one simulated record stand for up to N records. 1 is the full size. By default, a large design is scaled.")
-      ->check(check_number)
-      ->check(CLI::Range(1, 1000));
+      ->check([](const std::string& text) -> std::string {
+        const std::uint64_t factor = whole_number(text).value_or(0);
+        return factor >= 1 && factor <= 1000 ? "" : "'" + text + "' is not a whole number from 1 to 1000";
+      });
   add_table(review, options.table);
   add(review, "-o,--out", "FILE", options.picture,
       "Also draw the table in this file. Its extension is .png, .svg or .pdf.")

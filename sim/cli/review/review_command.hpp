@@ -14,6 +14,10 @@ namespace kafkasim::sim {
 
 struct ReviewOptions {
   std::string file;
+  std::string new_file;                 // if it is not empty, it is compared with `file`
+  std::string fault;                    // the only fault to run; empty means all
+  std::optional<std::string> boundary;  // PATH=LOW..HIGH
+  std::string precision;                // of the boundary; empty means the default
   std::vector<std::string> variants;
   Overrides overrides;
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds;  // first and last
@@ -27,6 +31,9 @@ struct ReviewOptions {
 
 /// The status is 1 if a goal fails, and else 4 if a row was not tested. `fix` does not change it.
 int review_command(const ReviewOptions& options, const Terminal& terminal);
+/// The forms of that command with two files, and with `--boundary`.
+int review_comparison_command(const ReviewOptions& options, const Terminal& terminal);
+int review_boundary_command(const ReviewOptions& options, const Terminal& terminal);
 
 /// If the options name a fault, chooses its run, and adds its changes and its seed. Returns false after it has printed
 /// the errors of the scenario. Throws OutputError if the fault cannot run.

@@ -7,7 +7,8 @@ kafkasim_module(util
   DEPENDS base
   USES nlohmann_json::nlohmann_json spdlog::spdlog ${zstd}
   HOT json_value.cpp json_writer.cpp strings.cpp utf8.cpp
-  SOURCES ${native} files.cpp folder_lock.cpp input_files.cpp log_sink.cpp parallel.cpp task_pool.cpp thread.cpp)
+  SOURCES ${native} edge_search.cpp files.cpp folder_lock.cpp input_files.cpp log_sink.cpp parallel.cpp task_pool.cpp
+    thread.cpp)
 kafkasim_files_alone(util version.cpp)
 target_compile_definitions(kafkasim_util PRIVATE KAFKASIM_VERSION="${PROJECT_VERSION}")
 

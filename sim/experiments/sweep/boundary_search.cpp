@@ -15,9 +15,6 @@ namespace {
 
 constexpr std::int64_t kDefaultIntervals = 200;
 
-// Even steps over more than two orders of magnitude would leave out the small values.
-bool needs_geometric_steps(double low, double high) { return low > 0 && high > 100 * low; }
-
 // The largest multiple of `resolution` by 1, 2, 5, 10, 20 and so on that gives enough intervals.
 std::int64_t default_precision(std::int64_t range, std::int64_t resolution) {
   std::int64_t precision = resolution;
@@ -41,25 +38,6 @@ std::set<std::int64_t> geometric_amounts(const UnitNumber& low, const UnitNumber
     amounts.insert(std::clamp(amount, low.amount, high.amount));
   }
   return amounts;
-}
-
-// Positions in `cells`.
-std::set<std::size_t> first_steps(const SweepDefinition& sweep, const std::vector<std::size_t>& cells) {
-  const std::vector<SweepValue>& values = sweep.axes.back().values;
-  const auto number = [&](std::size_t position) { return values[cells[position] % values.size()].number.value_or(0); };
-  const double low = number(0), high = number(cells.size() - 1);
-  // std::sqrt is exact on every platform, unlike std::pow. Three square roots give the eighth root.
-  static_assert(kBoundarySteps == 9);
-  const double factor = needs_geometric_steps(low, high) ? std::sqrt(std::sqrt(std::sqrt(high / low))) : 0;
-  std::set<std::size_t> positions{0, cells.size() - 1};
-  std::size_t position = 0;
-  double target = low;
-  for (std::size_t step = 1; step + 1 < kBoundarySteps; ++step) {
-    target = factor > 0 ? target * factor : target + (high - low) / (kBoundarySteps - 1);
-    while (position + 1 < cells.size() && number(position + 1) - target <= target - number(position)) ++position;
-    positions.insert(position);
-  }
-  return positions;
 }
 
 }  // namespace
@@ -128,19 +106,13 @@ std::vector<std::size_t> searched_cells(const SweepDefinition& sweep, std::size_
 std::map<std::size_t, bool> search_boundary(const SweepDefinition& sweep, std::size_t first_cell,
                                             const std::function<bool(std::size_t cell)>& fails) {
   const std::vector<std::size_t> cells = searched_cells(sweep, first_cell);
+  const std::vector<SweepValue>& values = sweep.axes.back().values;
+  std::vector<double> numbers;
+  numbers.reserve(cells.size());
+  for (const std::size_t cell : cells) numbers.push_back(values[cell % values.size()].number.value_or(0));
   std::map<std::size_t, bool> outcomes;
-  if (cells.empty()) return outcomes;
-  std::size_t previous = 0;
-  for (const std::size_t position : first_steps(sweep, cells)) {
-    const bool outcome = outcomes[cells[position]] = fails(cells[position]);
-    if (outcome != outcomes[cells[previous]])
-      for (std::size_t low = previous, high = position; high - low > 1;) {
-        const std::size_t middle = (low + high) / 2;
-        outcomes[cells[middle]] = fails(cells[middle]);
-        (outcomes[cells[middle]] == outcome ? high : low) = middle;
-      }
-    previous = position;
-  }
+  for (const auto& [position, outcome] : search_edges(numbers, [&](std::size_t at) { return fails(cells[at]); }))
+    outcomes[cells[position]] = outcome;
   return outcomes;
 }
 

@@ -11,13 +11,11 @@
 #include <vector>
 
 #include "sim/api/load.hpp"
+#include "sim/common/util/edge_search.hpp"
 #include "sim/experiments/sweep/run_record.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 
 namespace kafkasim::sim {
-
-/// A search tries this many values first, the ends included.
-inline constexpr std::size_t kBoundarySteps = 9;
 
 /// Returns the values of the last axis for "LOW..HIGH", separated by commas. `precision` may be empty.
 std::expected<std::string, std::string> boundary_values(const std::string& range, const std::string& precision);
@@ -34,8 +32,7 @@ bool fails_boundary(const RunRecord& record, const SweepDefinition& sweep);
 /// The valid cells that differ from `first_cell` only in the last axis, in ascending order.
 std::vector<std::size_t> searched_cells(const SweepDefinition& sweep, std::size_t first_cell);
 
-/// Tries the first steps, and bisects between neighbours with different outcomes. Returns whether each tried cell
-/// fails.
+/// Applies search_edges() to those cells. Returns whether each tried cell fails.
 std::map<std::size_t, bool> search_boundary(const SweepDefinition& sweep, std::size_t first_cell,
                                             const std::function<bool(std::size_t cell)>& fails);
 

@@ -131,9 +131,9 @@ std::vector<std::string> row_notes(const Review& review, std::string (*text_of)(
 
 std::string counted_faults(std::size_t count) { return std::to_string(count) + (count == 1 ? " fault" : " faults"); }
 
-std::string harm_cell(const ReviewRow& row) {
+std::string harm_cell(const ReviewRow& row, std::optional<HarmKind> of_kind) {
   const std::vector<ReviewedHarm> harms = harms_of_row(row);
-  const ReviewedHarm* harm = worst_harm(harms);
+  const ReviewedHarm* harm = worst_harm(harms, of_kind);
   if (harm == nullptr) return "none";
   const std::string_view word = harm->is_deduplicated() ? "deduplicated" : row_of(harm->value.figure).word;
   return reviewed_amount_text(harm->value) + " " + std::string{word} + client_suffix(figures_of_row(row), harm->value);
@@ -143,7 +143,8 @@ std::string figure_cell(const ReviewFault& fault, const ReviewRow& row, Figure f
   const std::vector<FigureValue> figures = figures_of_row(row);
   const FigureValue* value = highest_value(figures, figure);
   const bool is_time = row_of(figure).is_time();
-  if (value == nullptr || (is_time && Duration{value->amount} < kShortestShownWait)) return "-";
+  const bool is_wait = is_time && row_of(figure).section != TableSection::latency;
+  if (value == nullptr || (is_wait && Duration{value->amount} < kShortestShownWait)) return "-";
   std::string text = is_time ? wait_text(*value) : reviewed_amount_text(*value);
   if (const FigureValue* step = judged_step(fault, figures);
       step != nullptr && figure == Figure::recovery && !fault.is_double)
@@ -164,7 +165,7 @@ DesignCell design_cell(const DesignReview& review, std::size_t fault) {
   const std::vector<const ReviewGoal*> failed = failed_goals(review, row);
   const auto late = std::ranges::find_if(failed, [](const auto* goal) { return goal->is_about_recovery(); });
   const bool is_double = review.design.faults[fault].is_double;
-  if (late == failed.end() && !failed.empty()) return {DesignCell::Kind::late, "fails a goal", failed.front()->label};
+  if (late == failed.end() && !failed.empty()) return {DesignCell::Kind::late, kFailsAGoal, failed.front()->label};
   if (is_double && failed.empty())
     return {DesignCell::Kind::plain, harm == nullptr ? "no harm to records" : harm_cell(row), "time not judged"};
   DesignCell cell = recovery_cell(review.design.faults[fault], figures, late == failed.end() ? nullptr : *late);
@@ -280,7 +281,7 @@ std::string review_method(const Review& review) {
                                 ? ""
                                 : fmt::format(", scale {}1:{}", factors.size() > 1 ? "up to " : "", *factors.rbegin());
   return (count == "1" ? "1 run each" : "worst of " + count + " runs each") + ", Kafka " +
-         joined({releases.begin(), releases.end()}) + scale;
+         joined({std::from_range, releases}) + scale;
 }
 
 std::string estimate_legend(const Review& review) {
@@ -308,6 +309,7 @@ std::vector<std::string> scale_notes(const Review& review, std::optional<std::in
 }
 
 std::string design_name(const Review& review, const DesignReview& design) {
+  if (!design.heading.empty()) return design.heading;
   return review.designs.size() > 1 ? design.design.scenario->variant : "";
 }
 

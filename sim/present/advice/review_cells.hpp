@@ -20,9 +20,12 @@ std::string counted_faults(std::size_t count);
 
 /// The worst harm to records in the row's runs, such as "130 out of order" or "none". It names the client if the
 /// design has several of its kind.
-std::string harm_cell(const ReviewRow& row);
+std::string harm_cell(const ReviewRow& row, std::optional<HarmKind> of_kind = std::nullopt);
 /// The highest value of a figure, with its client as above. A wait below 1 s is a dash.
 std::string figure_cell(const ReviewFault& fault, const ReviewRow& row, Figure figure);
+
+/// The text of a cell whose row fails only a goal with conditions. The note of that cell has the goal's label.
+inline constexpr const char* kFailsAGoal = "fails a goal";
 
 /// A row in one cell: the worst harm to records, or else the recovery time.
 struct DesignCell {
@@ -61,7 +64,7 @@ std::string review_method(const Review& review);
 std::string estimate_legend(const Review& review);
 /// Why a large design runs at full size, and why a design has a lower factor than the `wanted` one.
 std::vector<std::string> scale_notes(const Review& review, std::optional<std::int64_t> wanted);
-/// The variant's name, or "" if there is only one design.
+/// The design's heading, or else its variant's name if there are several designs, or else "".
 std::string design_name(const Review& review, const DesignReview& design);
 /// One sentence for each row or goal with this verdict, which is `not_tested` or `not_applicable`.
 std::vector<std::string> omission_notes(const Review& review, RowVerdict verdict);

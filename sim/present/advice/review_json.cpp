@@ -7,6 +7,7 @@
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/strings.hpp"
+#include "sim/present/advice/alert_cells.hpp"
 #include "sim/present/advice/review_cells.hpp"
 
 namespace kafkasim::sim {
@@ -36,6 +37,9 @@ void write_reviewed_run(JsonWriter& json, const Design& design, const ReviewedRu
   json.key("failures").list(run.outcome.failures, [&](const FailedCondition& failure) {
     json.record({{"goal", design.goals[failure.goal].name}, {"measured", failure.measured}});
   });
+  if (const RaisedAlert* alert = first_alert(run))
+    json.key("alert").record(
+        {{"name", alert->name}, {"delay", JsonText{seconds_text(alert->delay.value_or(Duration{}))}}});
   json.key("figures").list(run.outcome.figures, [&](const FigureValue& value) {
     const JsonText amount{is_not_recovered(value) ? json_string(kNotRecoveredText) : number_of_figure(value)};
     json.record({{"name", row_of(value.figure).name},
@@ -67,6 +71,7 @@ void write_review_row(JsonWriter& json, const DesignReview& review, std::size_t 
     json.key("columns").begin_object(true);
     json.field("harm", harm_cell(row));
     for (const Figure figure : kReviewColumns) json.field(row_of(figure).name, figure_cell(fault, row, figure));
+    if (has_alerts(review)) json.field("alert", alert_cell(review, index).text());
     json.end_object();
   }
   json.key("runs").begin_array();
@@ -96,6 +101,57 @@ void write_review_goals(JsonWriter& json, const DesignReview& review) {
   json.end_array();
 }
 
+std::string csv_design(const DesignReview& reviewed) {
+  return csv_field(reviewed.heading.empty() ? reviewed.design.scenario->variant : reviewed.heading);
+}
+
+std::string csv_lines_of_run(const std::string& start, const Design& design, const ReviewFault& fault,
+                             const ReviewedRun& run, const std::string& untested) {
+  const std::string prefix = start + std::to_string(run.outcome.seed);
+  std::string text = untested.empty() ? "" : prefix + ",reason,,,," + csv_field(untested) + "\n";
+  if (!run.scale.is_full_size()) text += fmt::format("{},scale,,,,{}\n", prefix, run.scale.highest_factor());
+  if (const RaisedAlert* alert = first_alert(run))
+    text += fmt::format("{},alert,{},,s,{}\n", prefix, csv_field(alert->name),
+                        seconds_text(alert->delay.value_or(Duration{})));
+  for (std::size_t goal = 0; goal < design.goals.size(); ++goal) {
+    const bool fails = run.fails(goal);
+    const RowVerdict verdict = fails              ? RowVerdict::failed
+                               : untested.empty() ? RowVerdict::passed
+                                                  : RowVerdict::not_tested;
+    if (fails || design.goals[goal].applies_to(fault))
+      text += fmt::format("{},goal,{},,,{}\n", prefix, csv_field(design.goals[goal].name), name(verdict));
+  }
+  for (const FigureValue& value : run.outcome.figures)
+    text += fmt::format("{},figure,{},{},{},{}\n", prefix, row_of(value.figure).name, csv_field(value.client),
+                        unit_of_figure(value.figure), is_not_recovered(value) ? kCsvInfinity : number_of_figure(value));
+  return text;
+}
+
+}  // namespace
+
+void write_review(JsonWriter& json, const Review& review, const JsonMembers& more) {
+  json.begin_object();
+  json.fields({{"format", kReviewFormat},
+               {"scenario", review.designs.front().design.scenario->name},
+               {"verdict", name(review.verdict())}});
+  json.key("designs").list(review.designs, [&](const DesignReview& reviewed) {
+    json.begin_object();
+    if (!reviewed.heading.empty()) json.field("name", reviewed.heading);
+    json.fields({{"variant", JsonScalar::or_null(reviewed.design.scenario->variant)},
+                 {"kafka", reviewed.design.scenario->kafka},
+                 {"verdict", name(reviewed.verdict())},
+                 {"scale", reviewed.scale.usual.highest_factor()},
+                 {"assumptions", reviewed.design.traffic.assumptions}});
+    write_review_goals(json.key("goals"), reviewed);
+    json.key("rows").begin_array();
+    for (std::size_t i = 0; i < reviewed.rows.size(); ++i) write_review_row(json, reviewed, i);
+    json.end_array();
+    json.end_object();
+  });
+  if (more) more(json);
+  json.end_object();
+}
+
 void write_review_fix(JsonWriter& json, const FixReport& fix) {
   json.begin_object();
   json.fields({{"verdict", name(fix.verdict)},
@@ -113,55 +169,12 @@ void write_review_fix(JsonWriter& json, const FixReport& fix) {
   json.end_object();
 }
 
-std::string csv_lines_of_run(const std::string& start, const Design& design, const ReviewFault& fault,
-                             const ReviewedRun& run, const std::string& untested) {
-  const std::string prefix = start + std::to_string(run.outcome.seed);
-  std::string text = untested.empty() ? "" : prefix + ",reason,,,," + csv_field(untested) + "\n";
-  if (!run.scale.is_full_size()) text += fmt::format("{},scale,,,,{}\n", prefix, run.scale.highest_factor());
-  for (std::size_t goal = 0; goal < design.goals.size(); ++goal) {
-    const bool fails = run.fails(goal);
-    const RowVerdict verdict = fails              ? RowVerdict::failed
-                               : untested.empty() ? RowVerdict::passed
-                                                  : RowVerdict::not_tested;
-    if (fails || design.goals[goal].applies_to(fault))
-      text += fmt::format("{},goal,{},,,{}\n", prefix, csv_field(design.goals[goal].name), name(verdict));
-  }
-  for (const FigureValue& value : run.outcome.figures)
-    text += fmt::format("{},figure,{},{},{},{}\n", prefix, row_of(value.figure).name, csv_field(value.client),
-                        unit_of_figure(value.figure), is_not_recovered(value) ? kCsvInfinity : number_of_figure(value));
-  return text;
-}
-
-}  // namespace
-
-void write_review(JsonWriter& json, const Review& review, const std::optional<FixReport>& fix) {
-  json.begin_object();
-  json.fields({{"format", kReviewFormat},
-               {"scenario", review.designs.front().design.scenario->name},
-               {"verdict", name(review.verdict())}});
-  json.key("designs").list(review.designs, [&](const DesignReview& reviewed) {
-    json.begin_object();
-    json.fields({{"variant", JsonScalar::or_null(reviewed.design.scenario->variant)},
-                 {"kafka", reviewed.design.scenario->kafka},
-                 {"verdict", name(reviewed.verdict())},
-                 {"scale", reviewed.scale.usual.highest_factor()},
-                 {"assumptions", reviewed.design.traffic.assumptions}});
-    write_review_goals(json.key("goals"), reviewed);
-    json.key("rows").begin_array();
-    for (std::size_t i = 0; i < reviewed.rows.size(); ++i) write_review_row(json, reviewed, i);
-    json.end_array();
-    json.end_object();
-  });
-  if (fix) write_review_fix(json.key("fix"), *fix);
-  json.end_object();
-}
-
 bool is_review_csv(std::string_view text) {
   if (!text.starts_with(kReviewCsvColumns)) return false;
   const Csv csv = parse_csv(text);
   const std::size_t kind = csv.column("kind");
   return std::ranges::all_of(csv.rows, [&](const std::vector<std::string>& row) {
-    return row.size() == csv.names.size() && has_word("figure goal reason scale", row[kind]);
+    return row.size() == csv.names.size() && has_word("alert figure goal reason scale", row[kind]);
   });
 }
 
@@ -171,8 +184,8 @@ std::string review_csv(const Review& review) {
     for (std::size_t i = 0; i < reviewed.rows.size(); ++i) {
       const ReviewRow& row = reviewed.rows[i];
       const ReviewFault& fault = reviewed.design.faults[i];
-      const std::string start = fmt::format("{},{},{},{},", csv_field(reviewed.design.scenario->variant),
-                                            csv_field(fault.name), csv_field(fault.label), name(row.verdict()));
+      const std::string start = fmt::format("{},{},{},{},", csv_design(reviewed), csv_field(fault.name),
+                                            csv_field(fault.label), name(row.verdict()));
       if (row.verdict() < RowVerdict::passed)
         text += start + ",reason,,,," + csv_field(row.not_applicable) + "\n";
       else
@@ -182,8 +195,8 @@ std::string review_csv(const Review& review) {
   for (const DesignReview& reviewed : review.designs)
     for (std::size_t goal = 0; goal < reviewed.design.goals.size(); ++goal)
       if (reviewed.is_unchecked(goal))
-        text += csv_field(reviewed.design.scenario->variant) + ",,,not_tested,,goal," +
-                csv_field(reviewed.design.goals[goal].name) + ",,,not_tested\n";
+        text += csv_design(reviewed) + ",,,not_tested,,goal," + csv_field(reviewed.design.goals[goal].name) +
+                ",,,not_tested\n";
   return text;
 }
 

@@ -1,6 +1,7 @@
 // A review as data, with every figure, goal and verdict. docs/reference/review.md describes both formats.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -9,8 +10,13 @@
 
 namespace kafkasim::sim {
 
+/// Writes further members into an open object.
+using JsonMembers = std::function<void(JsonWriter&)>;
+
 /// Writes one object. A row that has not run has the verdict "pending".
-void write_review(JsonWriter& json, const Review& review, const std::optional<FixReport>& fix = {});
+void write_review(JsonWriter& json, const Review& review, const JsonMembers& more = {});
+/// Writes the value of the member `fix`.
+void write_review_fix(JsonWriter& json, const FixReport& fix);
 
 std::string review_csv(const Review& review);
 /// Whether the text has the columns and the kinds of row that review_csv() writes.

@@ -1,7 +1,6 @@
 #include "sim/present/advice/review_markdown.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <utility>
 #include <vector>
 
@@ -10,46 +9,14 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/common/util/version.hpp"
+#include "sim/present/advice/alert_cells.hpp"
 #include "sim/present/advice/design_text.hpp"
+#include "sim/present/advice/markdown_parts.hpp"
 #include "sim/present/advice/review_cells.hpp"
 #include "sim/present/terminal/table_export.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-// The cells are Markdown already. The columns from `first_number` on are aligned at their right end.
-std::string markdown_grid(const std::vector<std::vector<std::string>>& rows, std::size_t first_number) {
-  std::string text;
-  for (const std::vector<std::string>& row : rows) {
-    for (const std::string& cell : row) text += "| " + cell + " ";
-    text += "|\n";
-    if (&row != &rows.front()) continue;
-    for (std::size_t i = 0; i < row.size(); ++i) text += i >= first_number ? "|--:" : "|---";
-    text += "|\n";
-  }
-  return text + "\n";
-}
-
-std::string markdown_list(const std::vector<std::string>& items) {
-  std::string text;
-  for (const std::string& item : items) text += "- " + escaped_for_markdown(item) + "\n";
-  return items.empty() ? "" : text + "\n";
-}
-
-std::string markdown_verdict(RowVerdict verdict) {
-  return verdict == RowVerdict::failed ? "**FAIL**" : verdict == RowVerdict::passed ? "pass" : "not tested";
-}
-
-std::string link_target(const std::string& path) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
-  std::string target;
-  for (const char c : path)
-    if (const auto byte = static_cast<unsigned char>(c); std::isalnum(byte) != 0 || c == '/' || c == '.' || c == '-')
-      target += c;
-    else
-      target += {'%', kDigits[byte / 16], kDigits[byte % 16]};
-  return target;
-}
 
 // What all designs have in common stands once.
 std::string markdown_designs(const Review& review) {
@@ -94,6 +61,7 @@ std::string markdown_comparison(const Review& review) {
 std::string markdown_faults(const DesignReview& review) {
   std::vector<std::vector<std::string>> rows{
       {"Verdict", "Fault", "Harm to records", "Write outage", "Partition pause", "Lag, peak", "Recovery"}};
+  if (has_alerts(review)) rows.front().emplace_back("First alert");
   for (std::size_t i = 0; i < review.rows.size(); ++i) {
     const ReviewRow& row = review.rows[i];
     const ReviewFault& fault = review.design.faults[i];
@@ -103,6 +71,7 @@ std::string markdown_faults(const DesignReview& review) {
                                    was_run ? escaped_for_markdown(harm_cell(row)) : ""};
     for (const Figure figure : kReviewColumns)
       cells.push_back(was_run ? escaped_for_markdown(figure_cell(fault, row, figure)) : "");
+    if (has_alerts(review)) cells.push_back(was_run ? escaped_for_markdown(alert_cell(review, i).text()) : "");
     rows.push_back(std::move(cells));
   }
   return markdown_grid(rows, 3);
@@ -170,6 +139,15 @@ std::string markdown_fix(const FixReport& fix) {
 
 }  // namespace
 
+std::string markdown_appendix(const Review& review, const std::string& command, const std::string& picture) {
+  const std::string estimates = estimate_legend(review);
+  return escaped_for_markdown("A simulation by " + program_name() + " (" + review_method(review) + ")." +
+                              (estimates.empty() ? "" : " " + estimates)) +
+         "\n\n" + markdown_picture(picture) + "<details>\n<summary>All rows</summary>\n\n" +
+         markdown_comparison(review) + markdown_assumptions(review) + markdown_omissions(review) +
+         "This command repeats the review:\n\n    " + printable_line(command) + "\n\n</details>\n";
+}
+
 std::string review_markdown(const Review& review, const std::optional<FixReport>& fix, const std::string& command,
                             const std::string& picture) {
   std::string text = "# " + escaped_for_markdown(review_title(review)) + "\n\n";
@@ -181,7 +159,7 @@ std::string review_markdown(const Review& review, const std::optional<FixReport>
           "it. A fault's row has only the harm that the fault adds.\n\n";
   if (const std::string estimates = estimate_legend(review); !estimates.empty())
     text += escaped_for_markdown(estimates) + "\n\n";
-  if (!picture.empty()) text += "![The table as a picture](" + link_target(picture) + ")\n\n";
+  text += markdown_picture(picture);
   text += markdown_designs(review);
   if (review.designs.size() > 1) text += markdown_comparison(review);
   for (const DesignReview& reviewed : review.designs) {

@@ -11,4 +11,7 @@ namespace kafkasim::sim {
 std::string review_markdown(const Review& review, const std::optional<FixReport>& fix, const std::string& command,
                             const std::string& picture);
 
+/// The end of a short page about several designs: the method, and a folded section with all rows.
+std::string markdown_appendix(const Review& review, const std::string& command, const std::string& picture);
+
 }  // namespace kafkasim::sim

@@ -151,8 +151,8 @@ void require_room_for_designs(const Review& review) {
                       " designs; select some with --variant, or use --table"};
 }
 
-Slide review_chart(const Review& review) {
-  require_room_for_designs(review);
+Slide review_chart(Review review) {
+  if (review.designs.size() > kMaxDrawnDesigns) review.designs.resize(kMaxDrawnDesigns);
   Slide chart;
   chart.heading = review_title(review);
   chart.subheading = "Harm to records, or else the time until the clients have caught up (" + review_method(review) +

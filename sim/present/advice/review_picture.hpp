@@ -6,10 +6,10 @@
 
 namespace kafkasim::sim {
 
-/// Throws OutputError if the review has too many designs for one picture.
-Slide review_chart(const Review& review);
+/// It has only the first designs if there are too many for one picture.
+Slide review_chart(Review review);
 
-/// The same check before the review has run.
+/// Throws OutputError if the review has too many designs for one picture.
 void require_room_for_designs(const Review& review);
 
 }  // namespace kafkasim::sim

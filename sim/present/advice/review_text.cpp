@@ -10,49 +10,15 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/strings.hpp"
+#include "sim/present/advice/alert_cells.hpp"
 #include "sim/present/advice/review_cells.hpp"
+#include "sim/present/advice/text_grid.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
 #include "sim/scenario/change/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-constexpr std::size_t kMaxCellWidth = 48;
-
-struct GridCell {
-  std::string text{};
-  Colour colour = Colour::plain;
-};
-using GridRow = std::vector<GridCell>;
-
-// The columns from `first_number` on are aligned at their right end.
-std::string grid_text(std::vector<GridRow> rows, std::size_t first_number, const Style& style) {
-  std::vector<std::size_t> widths;
-  for (GridRow& row : rows) {
-    widths.resize(std::max(widths.size(), row.size()));
-    for (std::size_t i = 0; i < row.size(); ++i) {
-      row[i].text = cut_short(printable_line(row[i].text), kMaxCellWidth);
-      widths[i] = std::max(widths[i], width(row[i].text));
-    }
-  }
-  std::string text;
-  for (const GridRow& row : rows) {
-    std::vector<std::string> cells;
-    for (std::size_t i = 0; i < row.size(); ++i) {
-      const std::string blanks(widths[i] - width(row[i].text), ' '), cell = style(row[i].colour, row[i].text);
-      cells.push_back(i >= first_number ? blanks + cell : cell + blanks);
-    }
-    std::string line = joined(cells, "  ");
-    text += line.erase(line.find_last_not_of(' ') + 1) + "\n";
-  }
-  return text;
-}
-
-GridCell verdict_mark(RowVerdict verdict) {
-  if (verdict == RowVerdict::failed) return {"FAIL", Colour::red};
-  return verdict == RowVerdict::passed ? GridCell{"ok  ", Colour::green} : GridCell{"?   ", Colour::yellow};
-}
 
 Colour cell_colour(const DesignCell& cell) {
   constexpr Colour kCellColours[] = {Colour::red,   Colour::red,    Colour::yellow,
@@ -141,12 +107,21 @@ std::string designs_text(const Review& review, const TextOptions& options) {
   return text;
 }
 
-std::string notes_text(const char* heading, const std::vector<std::string>& notes, std::size_t columns) {
-  std::string text = notes.empty() ? "" : "\n" + std::string{heading} + "\n";
-  for (const std::string& note : notes) {
-    const char* indent = "  ";
-    for (const std::string& line : wrap(printable_line(note), columns - 4))
-      text += std::exchange(indent, "    ") + line + "\n";
+// The alerts have a table of their own, because their names are long.
+std::string alerts_text(const Review& review, const Style& style) {
+  std::string text;
+  for (const DesignReview& reviewed : review.designs) {
+    if (!has_alerts(reviewed)) continue;
+    const std::string name = design_name(review, reviewed);
+    std::vector<GridRow> rows;
+    for (std::size_t i = 0; i < reviewed.rows.size(); ++i) {
+      if (reviewed.rows[i].worst_run() == nullptr) continue;
+      const AlertCell cell = alert_cell(reviewed, i);
+      const Colour colour = cell.is_missing ? Colour::yellow : Colour::plain;
+      rows.push_back({{}, {reviewed.design.faults[i].label}, {cell.name, colour}, {cell.delay}});
+    }
+    text += "\nFirst alert" + (name.empty() ? "" : " (" + printable_line(name) + ")") + "\n" +
+            grid_text(std::move(rows), SIZE_MAX, style);
   }
   return text;
 }
@@ -196,9 +171,8 @@ std::string fix_text(const FixReport& fix, std::size_t columns) {
   for (const std::string& line : wrap(fix.heading, columns)) text += line + "\n";
   for (const FixReport::ChangeLine& change : fix.changes) {
     const std::string set = "  " + printable_line(change.set);
-    std::string start = is_beside ? pad_right(set, indent.size()) : set + "\n" + indent;
-    for (const std::string& line : wrap(printable_line(change.effect), columns - indent.size()))
-      text += std::exchange(start, indent) + line + "\n";
+    const std::string start = is_beside ? pad_right(set, indent.size()) : set + "\n" + indent;
+    text += hanging_text(start, indent.size(), change.effect, columns);
   }
   for (const auto& [heading, lines] : fix.sections()) text += notes_text(heading, lines, columns);
   return text;
@@ -206,11 +180,17 @@ std::string fix_text(const FixReport& fix, std::size_t columns) {
 
 }  // namespace
 
+std::string review_heading(const Review& review, const TextOptions& options) {
+  const Style style{options.coloured};
+  return style(Colour::bold, printable_line(review_title(review))) + "  " +
+         style(Colour::dim, "(" + printable_line(review_method(review)) + ")") + "\n\n";
+}
+
 std::string review_text(const Review& review, const TextOptions& options) {
   const Style style{options.coloured};
-  std::string text = style(Colour::bold, printable_line(review_title(review))) + "  " +
-                     style(Colour::dim, "(" + printable_line(review_method(review)) + ")") + "\n\n";
+  std::string text = review_heading(review, options);
   text += review.designs.size() == 1 ? one_design_text(review, style) : designs_text(review, options);
+  text += alerts_text(review, style);
   text += notes_text("Failed conditions", condition_notes(review), options.columns);
   text += notes_text("Harm without a fault", acceptance_notes(review), options.columns);
   text += notes_text("Not tested", omission_notes(review, RowVerdict::not_tested), options.columns);

@@ -11,6 +11,9 @@ namespace kafkasim::sim {
 /// The table of the finished rows, the goals, and the rows that were not tested.
 std::string review_text(const Review& review, const TextOptions& options);
 
+/// The first line of that text, with the title and the method, and an empty line.
+std::string review_heading(const Review& review, const TextOptions& options);
+
 /// What follows that text: the fix if there is one, and the commands of `options`.
 std::string review_ending(const std::optional<FixReport>& fix, const TextOptions& options);
 

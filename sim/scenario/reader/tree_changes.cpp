@@ -8,6 +8,7 @@
 
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/reader/config_files.hpp"
+#include "sim/scenario/reader/load_factor.hpp"
 #include "sim/scenario/reader/member_count.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
@@ -322,6 +323,7 @@ void apply_change(Diagnostics& diagnostics, Node& root, const Change& change, co
     for (Node& item : node.items) self(self, item);
   };
   forget_places(forget_places, value);
+  if (is_load_factor(change.path())) return multiply_rates(diagnostics, root, value);
   std::vector<std::string> paths = paths_of_key(root, change.path().text());
   if (paths.size() > 1) {
     std::vector<std::string> keys;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "sim/scenario/reader/load_factor.hpp"
 #include "sim/scenario/reader/short_keys.hpp"
 #include "sim/scenario/reader/tree_changes.hpp"
 #include "sim/scenario/reader/varied_values.hpp"
@@ -17,6 +18,19 @@ bool is_about_option(const Diagnostic& finding, const Place& option) {
   return finding.place.file == option.file || finding.place.file.starts_with(option.file + "=");
 }
 
+// Whether a later change replaces a rate that the factor has multiplied. `root` has neither of them.
+bool overrides_load(const Node& root, const Change& load, std::span<const Change> later, const std::string& folder) {
+  Diagnostics ignored;
+  Node load_first = root, load_last = root;
+  apply_change(ignored, load_first, load, folder);
+  for (const Change& change : later) {
+    apply_change(ignored, load_first, change, folder);
+    apply_change(ignored, load_last, change, folder);
+  }
+  apply_change(ignored, load_last, load, folder);
+  return !has_same_values(load_first, load_last);
+}
+
 }  // namespace
 
 // A value is still in the tree if applying it again changes nothing. That covers maps, null and a number of members.
@@ -25,13 +39,25 @@ std::optional<std::size_t> first_overridden(Node root, std::span<const Change> v
   if (varied.empty() || varied.size() + later.size() == 1) return std::nullopt;
   Diagnostics errors;            // the reader reports them
   std::vector<Change> resolved;  // a later option can change the meaning of a short key
-  for (const Change& change : varied) {
+  std::optional<std::size_t> load;
+  for (std::size_t i = 0; i < varied.size(); ++i) {
+    const Change& change = varied[i];
     resolved.push_back(change.moved_to(KeyPath::parse(full_path(root, change.path().text()))));
-    apply_change(errors, root, change, folder);
+    // A factor would change the rates again, so it has a check of its own.
+    if (is_load_factor(change.path())) {
+      load = i;
+      std::vector<Change> after_load{std::from_range, varied.subspan(i + 1)};
+      after_load.append_range(later);
+      if (overrides_load(root, change, after_load, folder)) return i;
+    } else {
+      apply_change(errors, root, change, folder);
+    }
   }
-  for (const Change& change : later) apply_change(errors, root, change, folder);
+  for (const Change& change : later)
+    if (!is_load_factor(change.path())) apply_change(errors, root, change, folder);
   if (errors.has_errors()) return std::nullopt;
   for (std::size_t i = 0; i < resolved.size(); ++i) {
+    if (i == load) continue;
     Node again = root;
     apply_change(errors, again, resolved[i], folder);
     if (errors.has_errors() || !has_same_values(root, again)) return i;

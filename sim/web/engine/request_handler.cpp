@@ -27,7 +27,6 @@
 #include "sim/course/search/answer_search.hpp"
 #include "sim/course/search/lesson_search.hpp"
 #include "sim/present/advice/page_causes.hpp"
-#include "sim/present/advice/review_json.hpp"
 #include "sim/present/documents/run_documents.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/present/page/page_file.hpp"
@@ -40,6 +39,7 @@
 #include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 #include "sim/web/engine/comparison_json.hpp"
+#include "sim/web/engine/review_response.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -254,19 +254,6 @@ void add_comparison(RequestedScenario before, const std::vector<Result>& results
   page.runs[index].comparison = comparison_json(std::move(result), results[index], earlier);
 }
 
-EngineResponse review_response(Review review, const std::string& fault, EngineProgress progress) {
-  if (!fault.empty()) {
-    ReviewOutcome outcome = run_review(std::move(review), {.fault = fault}, host_in_sequence(progress));
-    if (outcome.stop) throw *outcome.stop;
-    review = std::move(outcome.review);
-  }
-  JsonWriter json{JsonWriter::Style::one_line};
-  json.begin_object();
-  write_review(json.key("review"), review);
-  json.end_object();
-  return {review.verdict() == RowVerdict::failed ? exit_code::fails : exit_code::holds, json.take()};
-}
-
 EngineResponse handle_run(const JsonValue& request, EngineProgress progress) {
   MemoryFiles files;
   for (const JsonValue& data : request["data"].elements()) files.add(data["file"].string(), data["text"].string());
@@ -278,7 +265,12 @@ EngineResponse handle_run(const JsonValue& request, EngineProgress progress) {
   const LoadedFiles& loaded = requested.loaded();
   const std::string messages = render_within(loaded.findings, false, kDiagnosticColumns);
   if (loaded.scenarios.empty()) return {exit_code::usage, diagnostics_json(loaded.findings, messages)};
-  if (request["review"]) return review_response(requested.pending_review(), request["review"].string(), progress);
+  if (request["review"]) {
+    std::string data;
+    for (const JsonValue& file : request["data"].elements())
+      data += json_string(file["file"].string()) + json_string(file["text"].string());
+    return review_response(requested.pending_review(), request["review"].string(), data, host_in_sequence(progress));
+  }
 
   const std::vector<ScenarioPtr> scenarios = requested.variants();
   const Scenario& first = *scenarios.front();

@@ -118,6 +118,10 @@ Design read_design(const ReviewSource& source, const ScenarioPtr& variant, Diagn
   design.faults =
       review_faults(find_review_key(design.tree, "faults"), design.traffic.bursts, has_own_run, diagnostics);
   design.goals = review_goals(find_review_key(design.tree, "goals"), design.faults, *variant, diagnostics);
+  if (!source.only_fault.empty())
+    std::erase_if(design.faults, [&](const ReviewFault& fault) {
+      return fault.kind != ReviewFault::Kind::none && fault.name != source.only_fault;
+    });
   return design;
 }
 

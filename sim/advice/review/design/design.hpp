@@ -19,6 +19,7 @@ struct ReviewSource {
   std::string file, text;  // its path and its content
   Overrides overrides;     // those of the command line, without `--fault`
   std::vector<ScenarioPtr> variants;
+  std::string only_fault{};  // if it is not empty, the designs have only this fault and the row without a fault
 };
 
 struct Design {

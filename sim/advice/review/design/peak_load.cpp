@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
-#include <numeric>
+#include <functional>
 #include <set>
 
 #include "core/base/invariant.hpp"
@@ -128,7 +128,7 @@ PeakLoad peak_load(std::span<const LoadProfile> profiles, const std::set<Produce
   const LoadProfile sum = summed_load(profiles);
   PeakLoad peak{.rates = lasting_rates(profiles, sum), .bursts = {}};
 
-  const double total_level = std::accumulate(peak.rates.begin(), peak.rates.end(), 0.0);
+  const double total_level = std::ranges::fold_left(peak.rates, 0.0, std::plus{});
   std::vector<LoadSpan> burst_spans = worst_bursts(sum, total_level);
   for (const ProducersOfGroup& producers : groups)
     for (const LoadSpan span : worst_bursts_of_group(producers, profiles, peak.rates)) {

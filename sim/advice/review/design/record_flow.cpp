@@ -121,7 +121,7 @@ std::string topics_phrase(std::vector<std::string> topics) {
 }
 
 bool reaches_group(const Scenario& scenario, const ProducerSpec& producer, const GroupSpec& group) {
-  const std::set<std::string> reached = topics_downstream(scenario, {producer.topics.begin(), producer.topics.end()});
+  const std::set<std::string> reached = topics_downstream(scenario, {std::from_range, producer.topics});
   const std::set<std::string> read = topics_read_by(group);
   return std::ranges::any_of(read, [&](const std::string& topic) { return reached.contains(topic); });
 }

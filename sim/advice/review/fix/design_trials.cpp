@@ -1,7 +1,6 @@
 #include "sim/advice/review/fix/design_trials.hpp"
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
 #include "sim/advice/review/scale/scale_choice.hpp"
@@ -49,16 +48,6 @@ Shortfall shortfall_of(const ReviewedRun& run, const Design& design, std::size_t
   return shortfall;
 }
 
-// Returns nothing if the scenario or its key `review` is invalid.
-std::optional<Review> load_design(ReviewSource source, const std::string& variant) {
-  auto loaded = load_scenario(source.file, source.text, {.overrides = source.overrides, .variants = {variant}});
-  for (Scenario& scenario : loaded.scenarios)
-    if (scenario.variant == variant) source.variants.push_back(std::make_shared<const Scenario>(std::move(scenario)));
-  if (source.variants.empty()) return std::nullopt;
-  Diagnostics ignored;
-  return prepare_review(std::move(source), ignored);
-}
-
 }  // namespace
 
 FixRunner simulating_runner(const JudgeHost& host) {
@@ -77,12 +66,8 @@ Review* DesignTrials::review_of(const ChangeList& changes) {
   const auto [known, is_new] = reviews_.try_emplace(changes);
   std::optional<Review>& review = known->second;
   if (is_new) {
-    review = load_design({.file = original_.source.file,
-                          .text = original_.source.text,
-                          .overrides = overrides_with(changes),
-                          .variants = {}},
-                         design().scenario->variant);
-    if (review) {
+    if (auto loaded = prepare_changed_review(original_, design().scenario->variant, overrides_with(changes))) {
+      review = *std::move(loaded);
       DesignReview& changed = review->designs.front();
       changed.scale = scale_of_changed_design(changed.design, original().scale.usual);
     }

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cmath>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "sim/advice/review/design/producer_rates.hpp"
@@ -75,6 +76,7 @@ class RateDemands {
 
 // The least rates of a model, in records per second.
 constexpr double kLeastRateOfPartition = 1.5, kLeastRateOfInstance = 4, kLeastRateOfFailures = 1;
+constexpr double kLeastFailuresOfForwardingMember = 0.2;
 
 void require_records_for_group(const GroupSpec& group, const ControlRun& control, RateDemands& demands) {
   const std::vector<double> rates = rates_of(control, control.work.members, group.name);
@@ -87,11 +89,12 @@ void require_records_for_group(const GroupSpec& group, const ControlRun& control
       demands.require_same_transactions(typical, member.pipeline.records, member.pipeline.span, owner);
     const Ratio share = member.failure.records.share;
     if (!member.failure.has_failing_records() || share.numerator == 0) continue;
-    // A member that forwards a record stops if the other topic is unavailable, so each member needs failing records.
-    const double members = forwards_failed_records(member) ? 1 : static_cast<double>(rates.size());
-    const double failures =
-        typical * members * static_cast<double>(share.numerator) / static_cast<double>(share.denominator);
-    demands.require(failures, kLeastRateOfFailures, "the failing records of " + owner);
+    const double failures = typical * static_cast<double>(share.numerator) / static_cast<double>(share.denominator);
+    const std::string failing_records = "the failing records of " + owner;
+    demands.require(failures * static_cast<double>(rates.size()), kLeastRateOfFailures, failing_records);
+    // A member that forwards a record stops if the other topic is unavailable. The first member of the model then stops
+    // within about a second, and each one within the time of a leader change.
+    if (forwards_failed_records(member)) demands.require(failures, kLeastFailuresOfForwardingMember, failing_records);
   }
 }
 
@@ -113,16 +116,17 @@ double byte_rate_to_busiest_partition(const Scenario& scenario, const ConnectedC
 
 bool differ_by_more_than(double a, double b, double share) { return std::abs(a - b) > share * std::max(a, b); }
 
-// The load of a broker can double under a fault, so a resource is near its limit from about a third.
+// The load of a broker can double under a fault, so its threads are near their limit from about a third. The disk and
+// the link matter sooner, because a returning broker copies the records of minutes through them.
 std::string broker_load_that_differs(const BrokerLoad& control, const BrokerLoad& model) {
-  constexpr double kNearLimit = 0.35, kTolerance = 0.2;
-  constexpr std::pair<double BrokerLoad::*, const char*> kResources[] = {
-      {&BrokerLoad::network_threads, "network threads"},
-      {&BrokerLoad::io_threads, "I/O threads"},
-      {&BrokerLoad::disk, "disks"},
-      {&BrokerLoad::link, "links"}};
-  for (const auto& [busy, name] : kResources)
-    if (std::max(control.*busy, model.*busy) >= kNearLimit &&
+  constexpr double kTolerance = 0.2;
+  constexpr std::tuple<double BrokerLoad::*, double, const char*> kResources[] = {
+      {&BrokerLoad::network_threads, 0.35, "network threads"},
+      {&BrokerLoad::io_threads, 0.35, "I/O threads"},
+      {&BrokerLoad::disk, 0.1, "disks"},
+      {&BrokerLoad::link, 0.1, "links"}};
+  for (const auto& [busy, least_that_matters, name] : kResources)
+    if (std::max(control.*busy, model.*busy) >= least_that_matters &&
         differ_by_more_than(control.*busy, model.*busy, kTolerance))
       return "the load of the brokers' " + std::string{name};
   return "";

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/advice/review/design/producer_rates.hpp"
 #include "sim/advice/review/scale/scalable_keys.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
@@ -76,6 +77,21 @@ bool waits_near_timeout(const ProducerSpec& producer, const FaultRun& run) {
          (blocked > Duration{} && is_time_near(blocked, config.max_block));
 }
 
+// send() fails if the buffer stays full for max.block.ms. Real batches can be half empty, and each partition can have
+// several of them in flight, so the real buffer can be full when that of the model is not.
+bool may_run_out_of_buffer(const Scenario& design, const ProducerSpec& producer, const FaultRun& run) {
+  const ProducerConfig& config = producer.config;
+  const Duration oldest{amount_of(run.figures, Figure::peak_age, without_instance(producer.name))};
+  if (config.client.is_librdkafka() || oldest <= std::max<Duration>(config.max_block, 1s)) return false;
+  const double waiting_bytes = records_per_second(producer) * static_cast<double>(mean_record_bytes(producer)) *
+                               std::chrono::duration<double>{oldest}.count();
+  std::int64_t open_bytes = 0;
+  for (const TopicSpec& topic : design.topics)
+    if (std::ranges::contains(producer.topics, topic.name))
+      open_bytes += std::int64_t{topic.partitions} * (config.max_in_flight + 1) * config.batch_size;
+  return 2 * waiting_bytes > static_cast<double>(config.buffer_memory - open_bytes);
+}
+
 // A thread with a short record overtakes one with a long record, and all records of the model take the same time.
 // `design` has the full size.
 bool can_threads_reorder_keys(const Scenario& design, const GroupSpec& group) {
@@ -94,6 +110,9 @@ std::set<HarmKind> harms_that_model_can_miss(const Design& design, const ReviewF
     if (interrupts) harms.merge(harms_of_interrupted_request(scenario, producer));
     if (waits_near_timeout(producer, run.outcome)) harms.insert(HarmKind::missing);
   }
+  for (const ProducerSpec& producer : design.traffic.producers)
+    if (run.scale.factor_of_client(producer.name) > 1 && may_run_out_of_buffer(*design.scenario, producer, run.outcome))
+      harms.insert(HarmKind::missing);
   for (const GroupSpec& group : design.scenario->consumers)
     if (run.scale.factor_of_client(group.name) > 1 && can_threads_reorder_keys(*design.scenario, group))
       harms.insert(HarmKind::order);

@@ -4,8 +4,10 @@
 #include <span>
 
 #include "sim/advice/judge/measured_text.hpp"
+#include "sim/advice/review/design/producer_rates.hpp"
 #include "sim/common/util/strings.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/schema/scale_rules.hpp"
@@ -93,7 +95,10 @@ bool names_one_client(const Design& design, const ReviewFault& fault, const Node
 }
 
 // The rates `max` and `await(N)` have no number to divide.
-bool depends_on_cluster(const Node& rate) { return rate.text == "max" || rate.text.starts_with("await"); }
+bool depends_on_cluster(const Node& rate) {
+  const auto spec = read_rate(rate.text);
+  return spec && !is_fixed_rate(*spec);
+}
 
 // A slowed poll of the model has another length than a real one. That matters if a member can then miss its next poll,
 // or its heartbeat if it sends those between records.

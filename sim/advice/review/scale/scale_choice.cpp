@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/advice/review/design/producer_rates.hpp"
+#include "sim/advice/review/scale/backlog_controls.hpp"
 #include "sim/advice/review/scale/control_run.hpp"
 #include "sim/advice/review/scale/scalable_keys.hpp"
 #include "sim/advice/review/scale/scale_limits.hpp"
@@ -118,9 +119,12 @@ class ScaleChooser {
     const ControlRun control = run_control(source_, design_, ScaleModel{}, host_);
     if (!control.run.was_run) return;
     scale_.usual = model_up_to(control, wanted_.value_or(INT64_MAX));
+    std::optional<BacklogControls> backlogs;  // they run only for a model that matches the steady control
     while (!scale_.usual.is_full_size()) {
-      const std::string difference =
+      std::string difference =
           difference_from_control(scenario_, control, run_control(source_, design_, scale_.usual, host_));
+      if (difference.empty() && !backlogs) backlogs.emplace(source_, design_, control, host_);
+      if (difference.empty()) difference = backlogs.value().difference_in(scale_.usual);
       if (difference.empty()) break;
       scale_.usual = model_up_to(control, round_factor_up_to(scale_.usual.highest_factor() / 2));
       scale_.limit = difference;

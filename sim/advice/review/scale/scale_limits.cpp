@@ -5,6 +5,7 @@
 
 #include "core/protocol/batch.hpp"
 #include "sim/advice/review/design/producer_rates.hpp"
+#include "sim/advice/review/scale/scaled_alerts.hpp"
 #include "sim/run/world/keys/key_rotation.hpp"
 #include "sim/run/world/traffic.hpp"
 #include "sim/scenario/model/client_names.hpp"
@@ -171,6 +172,7 @@ bool can_reach_retention_bytes(const Scenario& scenario, const ConnectedClients&
 
 // Names what forbids the factor. The text is empty if nothing does.
 std::string limit_at_factor(const Scenario& scenario, const ConnectedClients& part, std::int64_t factor) {
+  if (const std::string alert = alert_that_limits(scenario, factor); !alert.empty()) return "the alert " + alert;
   const std::int64_t record_bytes = largest_mean_record(scenario, part) * factor;
   const std::int64_t broker_limit = largest_batch_of_brokers(scenario, part);
   for (const TopicSpec& topic : scenario.topics)

@@ -9,6 +9,7 @@
 #include "core/base/lookup.hpp"
 #include "core/client/librdkafka_producer/partitioner.hpp"
 #include "core/protocol/batch.hpp"
+#include "sim/advice/review/scale/scaled_alerts.hpp"
 #include "sim/run/world/traffic.hpp"
 #include "sim/scenario/model/client_names.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
@@ -265,6 +266,7 @@ bool keeps_time_of_slow_records(const SlowRecordSpec& slow, std::int64_t factor)
 
 Scenario scaled(Scenario scenario, const ScaleModel& model) {
   scale_timeline(model, scenario);
+  scale_alerts(scenario, model.highest_factor());
   for (std::size_t i = 0; i < scenario.producers.size(); ++i)
     if (const ValueScaler scale{model.factor_of_client(scenario.producers[i].name)}; scale.factor() > 1)
       scale_producer(scale, scenario, i);

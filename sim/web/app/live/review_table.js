@@ -59,7 +59,8 @@ export function showReviewTable(root, review, replay) {
   const { scrollTop, scrollLeft } = root;
   root.textContent = "";
   const table = make(root, "table"), head = make(table, "tr");
-  for (const title of ["Fault", ...COLUMNS]) make(head, "th", "", title).scope = "col";
+  const titles = review.rows.some(row => row.columns?.alert) ? [...COLUMNS, "First alert"] : COLUMNS;
+  for (const title of ["Fault", ...titles]) make(head, "th", "", title).scope = "col";
   for (const { fault, label, verdict, reason, cell, columns = {}, worst_seed: seed } of review.rows) {
     if (verdict === "not_applicable") continue;
     const line = make(table, "tr"), title = Object.assign(make(line, "th"), { scope: "row" });
@@ -70,7 +71,7 @@ export function showReviewTable(root, review, replay) {
     else addButton(title, label, `replay-${fault}`, () => undefined).title = `Replay the fault ${fault}`;
     if (seed !== undefined) line.onclick = () => replay(fault, seed);
     if (verdict === "pending" || cell.kind === "not_tested") {
-      make(line, "td", "review-note", verdict === "pending" ? "…" : `not tested: ${reason}`).colSpan = COLUMNS.length;
+      make(line, "td", "review-note", verdict === "pending" ? "…" : `not tested: ${reason}`).colSpan = titles.length;
       continue;
     }
     const harmed = { missing: 0, wrong: 0, late: COLUMNS.length - 1 }[cell.kind];

@@ -84,6 +84,18 @@ def test_a_design_that_cannot_be_scaled_names_the_key(folder):
     assert "1:" not in done.stdout
 
 
+def test_an_alert_on_a_lag_fires_at_the_time_of_the_full_size(folder):
+    alerts = "monitoring={ every: 1s, alerts: { Late: { when: lag(billing) > 1000 } } }"
+    model, full = (only_run(folder, "slow-then-crash", alerts, more=more) for more in ([], ["--scale", "1"]))
+    assert model["scale"] == 10
+    assert model["alert"]["delay"] == pytest.approx(full["alert"]["delay"], abs=2)
+
+
+def test_short_transactions_keep_the_full_size(folder):
+    sets = ["producers.shop.transaction={ every: 20 records }", "producers.shop.config.transactional.id=tx"]
+    assert only_run(folder, "none", *sets)["scale"] == 1
+
+
 def test_each_output_marks_the_estimates(folder):
     text = with_faults("last-copy")
     arguments = ["review", "s.yaml", "--set", "orders.min.insync.replicas=1", "--seeds", "1", "--scale", "5"]

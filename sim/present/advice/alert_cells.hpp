@@ -1,0 +1,28 @@
+// The first alert of each row of a review.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "sim/advice/review/review_table.hpp"
+
+namespace kafkasim::sim {
+
+bool has_alerts(const DesignReview& review);
+
+/// The first alert that has fired in the run, or null.
+const RaisedAlert* first_alert(const ReviewedRun& run);
+
+struct AlertCell {
+  std::string name{};       // of the alert; "no alert" if one is missing, and "-" if none was needed
+  std::string delay{};      // such as "after 21 s"
+  bool is_missing = false;  // a run has harm to records, a failed goal or a long wait, and raises no alert
+
+  std::string text() const { return delay.empty() ? name : name + " " + delay; }
+};
+
+/// The worst case of the row's runs: a missing alert, or else the latest first alert. The row without a fault has the
+/// names of all alerts that fire in it.
+AlertCell alert_cell(const DesignReview& review, std::size_t fault);
+
+}  // namespace kafkasim::sim
