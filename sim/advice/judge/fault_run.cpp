@@ -73,7 +73,7 @@ std::vector<RaisedAlert> raised_alerts(const Scenario& variant, const Result& re
   const Instant begin = begin_of_first_fault(variant, result), end = kStart + result.traffic;
   for (const AlertFigures& alert : result.monitoring->alerts) {
     if (alert.firing >= begin && alert.firing <= end) alerts.push_back({alert.name, alert.firing - begin});
-    if (alert.firing > end && alert.pending <= end && alert.end >= end) alerts.push_back({alert.name});
+    if (alert.firing > end && alert.pending + 1min <= end && alert.end >= end) alerts.push_back({alert.name});
   }
   return alerts;
 }

@@ -51,8 +51,8 @@ struct MeasuredCheck {
 /// One period in which the condition of an alert was true, before the traffic ended.
 struct RaisedAlert {
   std::string name;
-  /// From the begin of the first fault, or else of the run, until the alert fired. There is none for an alert that was
-  /// still pending when the traffic ended.
+  /// From the begin of the first fault, or else of the run, until the alert fired. There is none for an alert that had
+  /// been pending for a minute or more when the traffic ended.
   std::optional<Duration> delay{};
 };
 

@@ -131,10 +131,6 @@ bool may_miss_longest_wait(const Baseline& baseline) {
   return overloaded_clients(baseline).empty();
 }
 
-bool has_pending_alert(const Baseline& baseline) {
-  return std::ranges::any_of(baseline.run.outcome.alerts, [](const RaisedAlert& alert) { return !alert.delay; });
-}
-
 std::optional<Instant> end_for_rare_records(const Design& design, const Baseline& baseline) {
   constexpr std::int64_t kLengthFactor = 4;  // the next run is this many times as long
   // A run at either of these limits takes a few seconds to simulate.

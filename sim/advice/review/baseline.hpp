@@ -23,9 +23,6 @@ std::vector<std::string> overloaded_clients(const Baseline& baseline);
 /// Whether records wait so long that a longer run may show a higher peak of their waiting time.
 bool may_miss_longest_wait(const Baseline& baseline);
 
-/// Whether the condition of an alert was true when the traffic ended, so that the alert may fire in a longer run.
-bool has_pending_alert(const Baseline& baseline);
-
 /// A later end of the traffic, if the run had too few failing or slow records to show their effect. Returns nothing if
 /// the run had enough of them, or if a longer run would take too much time.
 std::optional<Instant> end_for_rare_records(const Design& design, const Baseline& baseline);

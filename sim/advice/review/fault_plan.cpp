@@ -164,8 +164,7 @@ FaultPlan plan_with_targets(const Design& design, const ReviewFault& fault, cons
   if (fault.backlog) add_backlog(design, chosen.targets.front().begin, *fault.backlog, timeline);
   FaultPlan plan = chosen.plan;
   // An alert on a count, such as that of the dead letters, needs a scrape after the fault.
-  const auto& monitoring = design.scenario->monitoring;
-  const Duration last_scrape = monitoring && !monitoring->alerts.empty() ? monitoring->every : Duration{};
+  const Duration last_scrape = design.has_alerts() ? design.scenario->monitoring->every : Duration{};
   set_steady_run(design, fault, std::max(min_duration, duration_for_timeline(timeline) + last_scrape), plan);
   plan.timeline = yaml_text(timeline, YamlStyle::one_line);
   set_key(plan, "timeline", std::move(timeline));

@@ -119,6 +119,10 @@ GoalRow DesignReview::goal_row(std::size_t goal) const {
 bool DesignReview::is_unchecked(std::size_t goal) const {
   const ReviewGoal& judged = design.goals[goal];
   if (judged.kind == ReviewGoal::Kind::own_expectations) return false;
+  // The row without a fault does not answer a question about one fault.
+  const bool has_chosen_fault =
+      design.faults.back().name == design.only_fault && rows.back().verdict() != RowVerdict::not_applicable;
+  if (!design.only_fault.empty() && !has_chosen_fault) return true;
   for (std::size_t fault = 0; fault < rows.size(); ++fault)
     if (judged.applies_to(design.faults[fault]) && rows[fault].verdict() != RowVerdict::not_applicable) return false;
   return true;

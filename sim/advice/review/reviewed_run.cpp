@@ -43,6 +43,21 @@ bool ReviewedRun::fails(std::size_t goal) const {
   return std::ranges::any_of(outcome.failures, [&](const FailedCondition& failure) { return failure.goal == goal; });
 }
 
+const RaisedAlert* ReviewedRun::first_alert() const {
+  const auto fired =
+      std::ranges::find_if(outcome.alerts, [](const RaisedAlert& alert) { return alert.delay.has_value(); });
+  return fired == outcome.alerts.end() ? nullptr : &*fired;
+}
+
+bool ReviewedRun::lacks_alert() const {
+  constexpr Duration kLongWait = 30s;
+  const FigureValue* recovery = highest_value(outcome.figures, Figure::step_recovery);
+  const bool waits_long = recovery != nullptr && Duration{recovery->amount} > kLongWait;
+  const bool has_harm =
+      std::ranges::any_of(harms, [](const ReviewedHarm& harm) { return !harm.is_deduplicated() && !harm.is_accepted; });
+  return first_alert() == nullptr && (has_harm || fails_any_goal() || waits_long);
+}
+
 void ReviewedRun::note_untested(const std::string& reason) {
   if (plan.untested.empty()) plan.untested = reason;
 }

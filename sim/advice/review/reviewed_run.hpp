@@ -60,6 +60,10 @@ struct ReviewedRun {
   std::size_t first_failed_goal() const;
   bool fails(std::size_t goal) const;
   bool fails_any_goal() const { return !outcome.failures.empty(); }
+  /// The first alert that has fired, or null.
+  const RaisedAlert* first_alert() const;
+  /// Whether no alert fires, although the run has harm to records, a failed goal or a long wait.
+  bool lacks_alert() const;
   /// Sets `plan.untested`, unless it has a reason already.
   void note_untested(const std::string& reason);
   /// Appends the sentence to `plan.assumption`.

@@ -26,13 +26,14 @@ Baseline run_baseline_until(const PlanRunner& runner, Instant end) {
   return {.work = observer.take(), .run = std::move(run), .end = end};
 }
 
-// Repeats the baseline with longer traffic if the waiting time of its records may not have reached its peak, or if an
-// alert may still fire.
+// Repeats the baseline with longer traffic if the waiting time of its records may not have reached its peak. An alert
+// may also fire only in a longer run, and a fault must not get the credit for it.
 Baseline extend_baseline_for_longest_wait(const PlanRunner& runner, Baseline baseline) {
   // With this time added, a baseline is longer than the run of any standard fault that the clients recover from.
   constexpr Duration kAddedTraffic = 3min;
-  const Instant late_end = runner.request().design.end + kAddedTraffic;
-  if (baseline.end >= late_end || !(may_miss_longest_wait(baseline) || has_pending_alert(baseline))) return baseline;
+  const Design& design = runner.request().design;
+  const Instant late_end = design.end + kAddedTraffic;
+  if (baseline.end >= late_end || !(may_miss_longest_wait(baseline) || design.has_alerts())) return baseline;
 
   // The longer run gives the figures and the overloaded clients. The times of the work come from the shorter run, so
   // that the faults begin early.

@@ -75,8 +75,7 @@ double acked_record_ratio(const ReviewedRun& run, const ReviewedRun& usual) {
 
 void remove_usual_alerts(const ReviewedRun& usual, ReviewedRun& run) {
   std::erase_if(run.outcome.alerts, [&](const RaisedAlert& alert) {
-    return std::ranges::any_of(usual.outcome.alerts,
-                               [&](const RaisedAlert& other) { return other.name == alert.name && other.delay; });
+    return std::ranges::contains(usual.outcome.alerts, alert.name, &RaisedAlert::name);
   });
 }
 

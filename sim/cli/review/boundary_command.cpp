@@ -38,6 +38,8 @@ BoundaryQuestion read_boundary_question(const std::string& option, const std::st
     throw OutputError{"--boundary: write PATH=LOW..HIGH, such as billing.members=4..24 or load=1..4"};
   const KeyPath path = KeyPath::parse(option.substr(0, equals));
   const bool is_load = is_load_factor(path);
+  if (is_load && range.find_first_not_of("0123456789.") != std::string::npos)
+    throw OutputError{"--boundary load: write two factors without a unit, such as load=1..4"};
 
   BoundaryQuestion question{.path = path, .values = {}, .numbers = {}};
   add_boundary_values(range, given_precision.empty() && is_load ? kStepOfLoad : given_precision, question);
@@ -62,7 +64,7 @@ ReviewBoundary boundary_with_progress(const Review& review, BoundaryQuestion que
   Progress progress{terminal};
   const ProgressLine line{progress};
   return find_boundary(review, std::move(question), {.seeds = options.seeds, .scale = options.scale},
-                       host_with_progress(options.jobs, progress));
+                       host_with_progress(options.jobs, progress), listener_with_notes(options, terminal, progress));
 }
 
 }  // namespace

@@ -15,7 +15,7 @@ int review_comparison_command(const ReviewOptions& options, const Terminal& term
   if (options.file == "-" && options.new_file == "-")
     throw OutputError{"only one of the two files can be standard input"};
   const ReviewOutput output{options, terminal};
-  std::optional<Review> before = load_reviewed_file(options.file, options, terminal);
+  std::optional<Review> before = load_reviewed_file(options.file, options, terminal, /*may_lack_fault=*/true);
   std::optional<Review> after = load_reviewed_file(options.new_file, options, terminal);
   if (!before || !after) return exit_code::usage;
   for (Review* review : {&*before, &*after}) {

@@ -52,7 +52,7 @@ std::optional<Review> load_review(const RunOptions& options, bool warns, const T
 }  // namespace
 
 std::optional<Review> load_reviewed_file(const std::string& file, const ReviewOptions& options,
-                                         const Terminal& terminal) {
+                                         const Terminal& terminal, bool may_lack_fault) {
   RunOptions run;
   run.files = {scenario_file(file)};
   run.variants = options.variants;
@@ -64,7 +64,7 @@ std::optional<Review> load_reviewed_file(const std::string& file, const ReviewOp
   std::optional<Review> review = load_review(run, true, terminal);
   if (!review || options.fault.empty()) return review;
   ReviewSource source = review->source;
-  source.only_fault = known_fault_name(*review, options.fault);
+  source.only_fault = may_lack_fault ? name_of_label(options.fault) : known_fault_name(*review, options.fault);
   Diagnostics already_printed;
   return prepare_review(std::move(source), already_printed);
 }
@@ -84,22 +84,30 @@ JudgeHost host_with_progress(std::size_t jobs, Progress& progress) {
   return host;
 }
 
-ReviewOutcome review_with_progress(Review pending, const ReviewOptions& options, const Terminal& terminal,
-                                   const std::function<void(const Review&)>& rows_are_known) {
-  Progress progress{terminal};
-  const ProgressLine line{progress};
+ReviewListener listener_with_notes(const ReviewOptions& options, const Terminal& terminal, Progress& progress) {
   const auto print_scales = [&](const Review& review) {
     progress.clear();
     for (const std::string& note : scale_notes(review, options.scale)) terminal.err << printable_line(note) << "\n";
   };
-  const auto print_rows = [&](const Review& review) {
+  const auto print_warnings = [&](const Review& review) {
     progress.clear();
     terminal.err << review_warning_lines(review);
+  };
+  return {.scales_are_known = print_scales, .rows_are_known = print_warnings};
+}
+
+ReviewOutcome review_with_progress(Review pending, const ReviewOptions& options, const Terminal& terminal,
+                                   const std::function<void(const Review&)>& rows_are_known) {
+  Progress progress{terminal};
+  const ProgressLine line{progress};
+  const ReviewListener notes = listener_with_notes(options, terminal, progress);
+  const auto print_rows = [&](const Review& review) {
+    notes.rows_are_known(review);
     if (rows_are_known) rows_are_known(review);
   };
   return run_review(std::move(pending), {.seeds = options.seeds, .searches_fix = options.fix, .scale = options.scale},
                     host_with_progress(options.jobs, progress),
-                    {.scales_are_known = print_scales, .rows_are_known = print_rows});
+                    {.scales_are_known = notes.scales_are_known, .rows_are_known = print_rows});
 }
 
 bool resolve_fault(RunOptions& options, const Terminal& terminal) {

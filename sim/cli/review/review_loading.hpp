@@ -13,17 +13,19 @@
 namespace kafkasim::sim {
 
 /// Loads one file of the command, with the command's changes and its `--fault`. Returns nothing after it has printed
-/// errors.
+/// errors. Throws OutputError if the file lacks that fault, unless `may_lack_fault` is set.
 std::optional<Review> load_reviewed_file(const std::string& file, const ReviewOptions& options,
-                                         const Terminal& terminal);
+                                         const Terminal& terminal, bool may_lack_fault = false);
 
 /// Throws OutputError if the review has several designs. `subject` needs one, as in "--fix repairs".
 void require_one_design(const Review& review, const std::string& subject);
 
 JudgeHost host_with_progress(std::size_t jobs, Progress& progress);
 
-/// Runs the review. It prints the notes on the scale and the warnings, and then calls `rows_are_known`, if there is
-/// one.
+/// Prints the notes on the scale, and the warnings. The arguments must outlive the listener.
+ReviewListener listener_with_notes(const ReviewOptions& options, const Terminal& terminal, Progress& progress);
+
+/// Runs the review with that listener. After the warnings, it calls `rows_are_known` if there is one.
 ReviewOutcome review_with_progress(Review pending, const ReviewOptions& options, const Terminal& terminal,
                                    const std::function<void(const Review&)>& rows_are_known = {});
 

@@ -8,15 +8,10 @@
 
 namespace kafkasim::sim {
 
-bool has_alerts(const DesignReview& review);
-
-/// The first alert that has fired in the run, or null.
-const RaisedAlert* first_alert(const ReviewedRun& run);
-
 struct AlertCell {
   std::string name{};       // of the alert; "no alert" if one is missing, and "-" if none was needed
   std::string delay{};      // such as "after 21 s"
-  bool is_missing = false;  // a run has harm to records, a failed goal or a long wait, and raises no alert
+  bool is_missing = false;  // see ReviewedRun::lacks_alert()
 
   std::string text() const { return delay.empty() ? name : name + " " + delay; }
 };

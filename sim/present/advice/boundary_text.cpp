@@ -40,14 +40,14 @@ class BoundaryWords {
   std::string detail_of(const BoundaryRange& range) const {
     if (range.fails) {
       const std::size_t shown = boundary_.shown_failure(range);
-      return fmt::format("With {}, {}.", value(shown), failed_rows(reviewed(shown)));
+      return fmt::format("With {}, {}.", setting(shown), failed_rows(reviewed(shown)));
     }
     if (verdict_of(range) != RowVerdict::passed) return "No goal fails, but not all rows are tested.";
     std::vector<std::string> recoveries;
     for (const std::size_t end :
          range.last > range.first ? std::vector{range.first, range.last} : std::vector{range.first})
       if (const std::string longest = longest_recovery(reviewed(end)); !longest.empty())
-        recoveries.push_back(longest + " with " + value(end));
+        recoveries.push_back(longest + " with " + setting(end));
     return recoveries.empty() ? "All goals hold." : "The longest recovery is " + joined(recoveries, ", and ") + ".";
   }
 
@@ -57,32 +57,47 @@ class BoundaryWords {
     if (!answer) return "A goal fails with each value that was tried.";
     const std::vector<BoundaryRange> ranges = boundary_.ranges();
     const auto holding = std::ranges::find(ranges, false, &BoundaryRange::fails);
-    const char* hold = verdict_of(*holding) == RowVerdict::passed ? "All goals hold" : "No goal fails";
-    const std::string window = ranges.size() > 2 ? " The outcome changes more than once in this range." : "";
-    if (is_load_factor(question_.path) && !ranges.front().fails)
-      return fmt::format("{} up to {}{} times the load{}.{}{}", hold, ranges.size() == 1 ? "at least " : "",
-                         value(*answer), total_rate(reviewed(*answer)),
-                         ranges.size() == 1 ? "" : hardware_remark(reviewed(ranges[1].first)), window);
-    if (ranges.size() == 1) return fmt::format("{} in this whole range.", hold);
-    return fmt::format("{} {} {}={}.{}", hold, ranges.front().fails ? "from" : "up to", question_.path.text(),
-                       value(*answer), window);
+    const std::string& only_fault = reviewed(*answer).design.only_fault;
+    const std::string limit = only_fault.empty() ? "" : " Only the fault " + only_fault + " was tested.";
+    return fmt::format("{} {}{}", verdict_of(*holding) == RowVerdict::passed ? "All goals hold" : "No goal fails",
+                       holding_values(ranges, *answer), limit);
   }
 
   std::string method() const {
     std::vector<std::string> whole, probed;
     for (const auto& [position, tried] : boundary_.tried) (tried.is_whole ? whole : probed).push_back(value(position));
-    std::vector<std::string> faults{std::string{kNoFault}};
-    faults.append_range(boundary_.probed_faults);
-    std::string text = whole.empty() ? "" : "All rows ran with " + joined(whole) + ". ";
+    std::string text = whole.empty() ? "" : "The whole review ran with " + joined(whole) + ". ";
     if (!probed.empty())
-      text += fmt::format("With {}, the search ran at most these rows: {}. ", joined(probed), joined(faults, ", "));
+      text += fmt::format("With {}, the search tried {}. ", joined(probed),
+                          boundary_.probed_faults.empty() ? "no fault" : "only " + joined(boundary_.probed_faults));
     return text + "Review a value before you choose it, because other values can have another verdict.";
   }
 
  private:
   const std::string& value(std::size_t position) const { return question_.values[position]; }
+  std::string setting(std::size_t position) const { return question_.path.text() + "=" + value(position); }
   const DesignReview& reviewed(std::size_t position) const {
     return boundary_.tried.at(position).review.designs.front();
+  }
+
+  // The end of the sentence "All goals hold ...", and remarks on it.
+  std::string holding_values(const std::vector<BoundaryRange>& ranges, std::size_t answer) const {
+    if (ranges.size() > 2) {
+      std::vector<std::string> values;
+      for (const BoundaryRange& range : ranges)
+        if (!range.fails) values.push_back(values_of(range));
+      return fmt::format("only with {}={}.", question_.path.text(), joined(values, ", and "));
+    }
+    if (is_load_factor(question_.path) && !ranges.front().fails) {
+      const std::string load = value(answer) + " times the load" + total_rate(reviewed(answer));
+      if (ranges.size() == 1) return "up to at least " + load + ".";
+      const std::size_t failing = ranges.back().first;
+      return fmt::format("up to {}.{}{}", load,
+                         question_.numbers[failing] <= 1 ? " The design fails at its own load." : "",
+                         hardware_remark(reviewed(failing)));
+    }
+    if (ranges.size() == 1) return "in this whole range.";
+    return (ranges.front().fails ? "from " : "up to ") + setting(answer) + ".";
   }
 
   static std::string failed_rows(const DesignReview& review) {
@@ -92,8 +107,9 @@ class BoundaryWords {
       if (review.rows[i].verdict() != RowVerdict::failed) continue;
       const DesignCell cell = design_cell(review, i);
       const bool note_names_goal = cell.kind == DesignCell::Kind::late && cell.text == kFailsAGoal;
-      rows.push_back(
-          fmt::format("\"{}\" fails: {}", review.design.faults[i].label, note_names_goal ? cell.note : cell.text));
+      const std::string& reason = note_names_goal ? cell.note : cell.text;
+      if (i == kRowWithoutFault) return "the design fails without a fault: " + reason;
+      rows.push_back(fmt::format("\"{}\" fails: {}", review.design.faults[i].label, reason));
     }
     if (rows.size() > kMostNamedRows) {
       const std::size_t others = rows.size() - kMostNamedRows + 1;
@@ -151,7 +167,7 @@ std::string review_boundary_text(const ReviewBoundary& boundary, const TextOptio
   }
   text += "\n" + hanging_text("", 0, words.conclusion(), options.columns);
   text += hanging_text("", 0, words.method() + " " + estimate_legend(review), options.columns);
-  return text + notes_text("Not tested", omission_notes(review, RowVerdict::not_tested), options.columns);
+  return text + review_limits_text(review, options);
 }
 
 std::string review_boundary_markdown(const ReviewBoundary& boundary, const std::string& command,

@@ -9,6 +9,7 @@
 #include "sim/advice/review/questions/design_comparison.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/strings.hpp"
+#include "sim/present/advice/alert_cells.hpp"
 #include "sim/present/advice/markdown_parts.hpp"
 #include "sim/present/advice/review_cells.hpp"
 #include "sim/present/advice/review_markdown.hpp"
@@ -28,6 +29,15 @@ struct ChangedRowLine {
   std::string_view word() const {
     constexpr std::string_view kWords[] = {"worse", "better", "other"};
     return kWords[std::to_underlying(direction)];
+  }
+};
+
+struct ComparedGoal {
+  GoalSummary now;
+  std::string history;  // such as "also before"; it can be empty
+
+  std::string remark() const {
+    return now.where.empty() || history.empty() ? now.where + history : now.where + " (" + history + ")";
   }
 };
 
@@ -66,20 +76,20 @@ class ComparisonWords {
   std::string alike_rows() const {
     const auto count =
         std::ranges::count_if(comparison_.rows, [](const ComparedRow& row) { return row.differences.empty(); });
-    return count == 1 ? "1 row is alike." : fmt::format("{} rows are alike.", count);
+    const std::string alike = count == 1 ? "1 row is alike." : fmt::format("{} rows are alike.", count);
+    if (comparison_.unfinished_rows == 0) return alike;
+    return fmt::format("{} The review was stopped before it had compared {} more.", alike, comparison_.unfinished_rows);
   }
 
-  // The goals of the new design, with what has changed about them.
-  std::vector<GoalSummary> goals() const {
-    const std::vector<GoalSummary> earlier = goal_summaries(before_);
-    std::vector<GoalSummary> goals = goal_summaries(after_);
-    for (std::size_t i = 0; i < goals.size(); ++i) {
-      const auto old = std::ranges::find(earlier, goals[i].label, &GoalSummary::label);
-      const bool failed_before = old != earlier.end() && old->verdict == RowVerdict::failed;
-      if (goals[i].verdict == RowVerdict::failed) goals[i].where += failed_before ? since_when(i) : " (new)";
-      if (goals[i].verdict == RowVerdict::passed && failed_before) goals[i].where = "it failed before";
-    }
-    std::erase_if(goals, [](const GoalSummary& goal) { return goal.verdict == RowVerdict::not_applicable; });
+  // The goals of the new design, and then those that it has removed.
+  std::vector<ComparedGoal> goals() const {
+    std::vector<ComparedGoal> goals;
+    const std::vector<GoalSummary> summaries = goal_summaries(after_);
+    for (std::size_t i = 0; i < summaries.size(); ++i)
+      if (summaries[i].verdict != RowVerdict::not_applicable) goals.push_back({summaries[i], history_of_goal(i)});
+    for (const ReviewGoal& goal : before_.design.goals)
+      if (!std::ranges::contains(after_.design.goals, goal.name, &ReviewGoal::name))
+        goals.push_back({{RowVerdict::not_tested, goal.label, ""}, "the new file has removed this goal"});
     return goals;
   }
 
@@ -88,14 +98,25 @@ class ComparisonWords {
     return row.after ? after_.design.faults[*row.after] : before_.design.faults[row.before.value()];
   }
 
-  // For a goal that fails in both designs.
-  std::string since_when(std::size_t goal) const {
-    const std::string& name = after_.design.goals[goal].name;
-    const auto new_rows = std::ranges::count_if(comparison_.rows, [&](const ComparedRow& row) {
-      return row.after && fails_goal_named(after_, *row.after, name) &&
-             !(row.before && fails_goal_named(before_, *row.before, name));
-    });
-    return new_rows == 0 ? " (also before)" : " (new in " + counted_faults(static_cast<std::size_t>(new_rows)) + ")";
+  std::string history_of_goal(std::size_t index) const {
+    const ReviewGoal& goal = after_.design.goals[index];
+    const auto old = std::ranges::find(before_.design.goals, goal.name, &ReviewGoal::name);
+    if (old == before_.design.goals.end()) return "the goal is new";
+    if (old->conditions_text() != goal.conditions_text()) return "the goal has changed";
+    if (comparison_.unfinished_rows > 0) return "";
+    std::size_t as_before = 0, new_failures = 0, repaired = 0, not_tested = 0;
+    for (const ComparedRow& row : comparison_.rows) {
+      const bool failed = row.before && fails_goal_named(before_, *row.before, goal.name);
+      const RowVerdict verdict = row.after ? after_.rows[*row.after].verdict() : RowVerdict::not_applicable;
+      if (row.after && fails_goal_named(after_, *row.after, goal.name))
+        ++(failed ? as_before : new_failures);
+      else if (failed)
+        ++(verdict == RowVerdict::passed || verdict == RowVerdict::failed ? repaired : not_tested);
+    }
+    if (new_failures > 0) return as_before == 0 ? "new" : "new in " + counted_faults(new_failures);
+    if (as_before > 0) return "also before";
+    if (not_tested > 0) return "it failed before, in a fault that is no longer tested";
+    return repaired > 0 ? "it failed before" : "";
   }
 
   static std::string subject_of(Figure figure) {
@@ -117,10 +138,15 @@ class ComparisonWords {
       }
       case RowDifference::Subject::goal:
         return fails_goal_named(review, *index, difference.goal) ? "fails" : "holds";
+      case RowDifference::Subject::alert:
+        return alert_cell(review, *index).text();
       case RowDifference::Subject::test:
         break;
     }
-    return (row.verdict() == RowVerdict::failed ? "FAIL, " : "") + design_cell(review, *index).text;
+    const DesignCell cell = design_cell(review, *index);
+    if (row.verdict() == RowVerdict::passed) return "passes (" + cell.text + ")";
+    if (row.verdict() != RowVerdict::failed) return cell.text;
+    return "fails (" + (cell.text == kFailsAGoal ? cell.note : cell.text) + ")";
   }
 
   std::string text_of(const ComparedRow& row, const RowDifference& difference) const {
@@ -136,23 +162,41 @@ class ComparisonWords {
   DesignComparison comparison_;
 };
 
+std::string shown_label(const std::string& label) {
+  constexpr std::size_t kMaxLabelWidth = 48;
+  return cut_short(printable_line(label), kMaxLabelWidth);
+}
+
 std::string changed_rows_text(const ComparisonWords& words, const TextOptions& options) {
   constexpr Colour kColours[] = {Colour::red, Colour::green, Colour::yellow};
-  constexpr std::size_t kWordWidth = 8, kMaxLabelWidth = 48;
+  constexpr std::size_t kWordWidth = 8;
   const std::vector<ChangedRowLine> lines = words.row_lines();
-  const auto label_of = [](const ChangedRowLine& line) {
-    return cut_short(printable_line(line.fault->label), kMaxLabelWidth);
-  };
   std::size_t widest = 0;
-  for (const ChangedRowLine& line : lines) widest = std::max(widest, width(label_of(line)));
+  for (const ChangedRowLine& line : lines) widest = std::max(widest, width(shown_label(line.fault->label)));
   std::string text;
   for (const ChangedRowLine& line : lines) {
     const std::string word = Style{options.coloured}(kColours[std::to_underlying(line.direction)],
                                                      pad_right(std::string{line.word()}, kWordWidth));
-    text += hanging_text("  " + word + pad_right(label_of(line), widest + 2), 2 + kWordWidth + widest + 2, line.text,
-                         options.columns);
+    text += hanging_text("  " + word + pad_right(shown_label(line.fault->label), widest + 2),
+                         2 + kWordWidth + widest + 2, line.text, options.columns);
   }
   return text + "  " + words.alike_rows() + "\n";
+}
+
+std::string compared_goals_text(const ComparisonWords& words, const TextOptions& options) {
+  const std::vector<ComparedGoal> goals = words.goals();
+  std::size_t widest = 0;
+  for (const ComparedGoal& goal : goals) widest = std::max(widest, width(shown_label(goal.now.label)));
+  std::string text;
+  for (const ComparedGoal& goal : goals) {
+    const GridCell mark = verdict_mark(goal.now.verdict);
+    const std::string start = Style{options.coloured}(mark.colour, mark.text) + "  ",
+                      label = shown_label(goal.now.label);
+    text += goal.remark().empty() ? start + label + "\n"
+                                  : hanging_text(start + pad_right(label, widest + 2), width(mark.text) + widest + 4,
+                                                 goal.remark(), options.columns);
+  }
+  return text;
 }
 
 }  // namespace
@@ -165,17 +209,12 @@ std::string design_comparison_text(const Review& both, const TextOptions& option
       review_heading(both, options) + notes_text(heading.c_str(), words.setting_lines(), options.columns).substr(1);
   text += "\n" + changed_rows_text(words, options);
   text += hanging_text("  ", 2, estimate_legend(both), options.columns);
-  std::vector<GridRow> goals;
-  for (const GoalSummary& goal : words.goals())
-    goals.push_back({verdict_mark(goal.verdict), {goal.label}, {goal.where}});
-  return text + "\n" + grid_text(std::move(goals), SIZE_MAX, Style{options.coloured}) +
-         notes_text("Not tested", omission_notes(both, RowVerdict::not_tested), options.columns);
+  return text + "\n" + compared_goals_text(words, options) + review_limits_text(both, options);
 }
 
 std::string design_comparison_markdown(const Review& both, const std::string& command, const std::string& picture) {
   const ComparisonWords words{both};
-  std::string text = fmt::format("## {}: {}\n\nChanged settings:\n\n{}",
-                                 escaped_for_markdown(both.designs.back().design.scenario->name),
+  std::string text = fmt::format("## {}: {}\n\nChanged settings:\n\n{}", escaped_for_markdown(review_title(both)),
                                  markdown_verdict(both.verdict()), markdown_list(words.setting_lines()));
   std::vector<std::vector<std::string>> rows{{"Change", "Fault", "Before -> after"}};
   for (const ChangedRowLine& line : words.row_lines()) {
@@ -185,9 +224,9 @@ std::string design_comparison_markdown(const Review& both, const std::string& co
   }
   if (rows.size() > 1) text += markdown_grid(rows, SIZE_MAX);
   text += words.alike_rows() + "\n\n";
-  for (const GoalSummary& goal : words.goals())
-    text += fmt::format("- {}: {}\n", markdown_verdict(goal.verdict),
-                        escaped_for_markdown(goal.where.empty() ? goal.label : goal.label + ": " + goal.where));
+  for (const ComparedGoal& goal : words.goals())
+    text += fmt::format("- {}: {}\n", markdown_verdict(goal.now.verdict),
+                        escaped_for_markdown(goal.now.label + (goal.remark().empty() ? "" : ": " + goal.remark())));
   return text + "\n" + markdown_appendix(both, command, picture);
 }
 

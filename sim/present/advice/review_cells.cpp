@@ -210,7 +210,9 @@ std::vector<DesignCell> column_verdicts(const DesignReview& review) {
   }
   std::vector<DesignCell> lines{
       losses > 0 ? DesignCell{DesignCell::Kind::missing, "loses records in " + std::to_string(losses)}
-                 : DesignCell{DesignCell::Kind::recovered, "no loss in these " + counted_faults(tested)}};
+                 : DesignCell{DesignCell::Kind::recovered, tested > 1    ? "no loss in these " + counted_faults(tested)
+                                                           : tested == 1 ? "no loss in this fault"
+                                                                         : "no fault was tested"}};
   for (std::size_t i = 0; i < review.design.goals.size(); ++i) {
     const ReviewGoal& goal = review.design.goals[i];
     const std::size_t failed = failed_faults(review.goal_row(i));
@@ -260,17 +262,22 @@ std::vector<GoalSummary> goal_summaries(const DesignReview& review) {
 }
 
 std::string review_title(const Review& review) {
+  const Design& design = review.designs.back().design;
+  if (!design.only_fault.empty()) return design.scenario->name + " under the fault " + design.only_fault + " alone";
   const std::vector<TableFault> rows = table_faults(review);
   const auto faults =
       std::ranges::count_if(rows, [](const TableFault& row) { return row.fault->kind != ReviewFault::Kind::none; });
-  return review.designs.front().design.scenario->name + " under " + counted_faults(static_cast<std::size_t>(faults));
+  return design.scenario->name + " under " + counted_faults(static_cast<std::size_t>(faults));
 }
 
 std::string review_method(const Review& review) {
   std::set<std::size_t> runs;
   std::set<std::string> releases;
   std::set<std::int64_t> factors;
+  const auto has_runs = [](const DesignReview& reviewed) { return !reviewed.rows.front().runs.empty(); };
   for (const DesignReview& reviewed : review.designs) {
+    if (!has_runs(reviewed) && std::ranges::any_of(review.designs, has_runs))
+      continue;  // the review was stopped before this design
     factors.insert(reviewed.scale.usual.highest_factor());
     runs.insert(reviewed.rows.front().runs.size());
     releases.insert(reviewed.design.scenario->kafka);

@@ -37,7 +37,7 @@ void write_reviewed_run(JsonWriter& json, const Design& design, const ReviewedRu
   json.key("failures").list(run.outcome.failures, [&](const FailedCondition& failure) {
     json.record({{"goal", design.goals[failure.goal].name}, {"measured", failure.measured}});
   });
-  if (const RaisedAlert* alert = first_alert(run))
+  if (const RaisedAlert* alert = run.first_alert())
     json.key("alert").record(
         {{"name", alert->name}, {"delay", JsonText{seconds_text(alert->delay.value_or(Duration{}))}}});
   json.key("figures").list(run.outcome.figures, [&](const FigureValue& value) {
@@ -71,7 +71,7 @@ void write_review_row(JsonWriter& json, const DesignReview& review, std::size_t 
     json.key("columns").begin_object(true);
     json.field("harm", harm_cell(row));
     for (const Figure figure : kReviewColumns) json.field(row_of(figure).name, figure_cell(fault, row, figure));
-    if (has_alerts(review)) json.field("alert", alert_cell(review, index).text());
+    if (review.design.has_alerts()) json.field("alert", alert_cell(review, index).text());
     json.end_object();
   }
   json.key("runs").begin_array();
@@ -110,7 +110,7 @@ std::string csv_lines_of_run(const std::string& start, const Design& design, con
   const std::string prefix = start + std::to_string(run.outcome.seed);
   std::string text = untested.empty() ? "" : prefix + ",reason,,,," + csv_field(untested) + "\n";
   if (!run.scale.is_full_size()) text += fmt::format("{},scale,,,,{}\n", prefix, run.scale.highest_factor());
-  if (const RaisedAlert* alert = first_alert(run))
+  if (const RaisedAlert* alert = run.first_alert())
     text += fmt::format("{},alert,{},,s,{}\n", prefix, csv_field(alert->name),
                         seconds_text(alert->delay.value_or(Duration{})));
   for (std::size_t goal = 0; goal < design.goals.size(); ++goal) {

@@ -61,7 +61,7 @@ std::string markdown_comparison(const Review& review) {
 std::string markdown_faults(const DesignReview& review) {
   std::vector<std::vector<std::string>> rows{
       {"Verdict", "Fault", "Harm to records", "Write outage", "Partition pause", "Lag, peak", "Recovery"}};
-  if (has_alerts(review)) rows.front().emplace_back("First alert");
+  if (review.design.has_alerts()) rows.front().emplace_back("First alert");
   for (std::size_t i = 0; i < review.rows.size(); ++i) {
     const ReviewRow& row = review.rows[i];
     const ReviewFault& fault = review.design.faults[i];
@@ -71,7 +71,7 @@ std::string markdown_faults(const DesignReview& review) {
                                    was_run ? escaped_for_markdown(harm_cell(row)) : ""};
     for (const Figure figure : kReviewColumns)
       cells.push_back(was_run ? escaped_for_markdown(figure_cell(fault, row, figure)) : "");
-    if (has_alerts(review)) cells.push_back(was_run ? escaped_for_markdown(alert_cell(review, i).text()) : "");
+    if (review.design.has_alerts()) cells.push_back(was_run ? escaped_for_markdown(alert_cell(review, i).text()) : "");
     rows.push_back(std::move(cells));
   }
   return markdown_grid(rows, 3);

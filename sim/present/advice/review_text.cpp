@@ -111,7 +111,7 @@ std::string designs_text(const Review& review, const TextOptions& options) {
 std::string alerts_text(const Review& review, const Style& style) {
   std::string text;
   for (const DesignReview& reviewed : review.designs) {
-    if (!has_alerts(reviewed)) continue;
+    if (!reviewed.design.has_alerts()) continue;
     const std::string name = design_name(review, reviewed);
     std::vector<GridRow> rows;
     for (std::size_t i = 0; i < reviewed.rows.size(); ++i) {
@@ -186,6 +186,14 @@ std::string review_heading(const Review& review, const TextOptions& options) {
          style(Colour::dim, "(" + printable_line(review_method(review)) + ")") + "\n\n";
 }
 
+std::string review_limits_text(const Review& review, const TextOptions& options) {
+  std::string text = notes_text("Not tested", omission_notes(review, RowVerdict::not_tested), options.columns);
+  text += notes_text("Does not apply", omission_notes(review, RowVerdict::not_applicable), options.columns);
+  text += notes_text("Assumed in single rows", assumption_notes(review), options.columns);
+  text += notes_text("Assumed in all rows but the scenario's own run", traffic_notes(review), options.columns);
+  return text;
+}
+
 std::string review_text(const Review& review, const TextOptions& options) {
   const Style style{options.coloured};
   std::string text = review_heading(review, options);
@@ -193,10 +201,7 @@ std::string review_text(const Review& review, const TextOptions& options) {
   text += alerts_text(review, style);
   text += notes_text("Failed conditions", condition_notes(review), options.columns);
   text += notes_text("Harm without a fault", acceptance_notes(review), options.columns);
-  text += notes_text("Not tested", omission_notes(review, RowVerdict::not_tested), options.columns);
-  text += notes_text("Does not apply", omission_notes(review, RowVerdict::not_applicable), options.columns);
-  text += notes_text("Assumed in single rows", assumption_notes(review), options.columns);
-  text += notes_text("Assumed in all rows but the scenario's own run", traffic_notes(review), options.columns);
+  text += review_limits_text(review, options);
   return text;
 }
 

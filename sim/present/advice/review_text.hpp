@@ -13,6 +13,8 @@ std::string review_text(const Review& review, const TextOptions& options);
 
 /// The first line of that text, with the title and the method, and an empty line.
 std::string review_heading(const Review& review, const TextOptions& options);
+/// The last notes of that text: what was not tested, what does not apply, and what was assumed.
+std::string review_limits_text(const Review& review, const TextOptions& options);
 
 /// What follows that text: the fix if there is one, and the commands of `options`.
 std::string review_ending(const std::optional<FixReport>& fix, const TextOptions& options);

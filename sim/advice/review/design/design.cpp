@@ -6,6 +6,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/scenario/edit/scenario_tree.hpp"
 #include "sim/scenario/model/client_names.hpp"
+#include "sim/scenario/model/monitoring_spec.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -83,7 +84,20 @@ const Node* find_review_key(const Node& tree, std::string_view key) {
   return review == nullptr ? nullptr : review->find(key);
 }
 
+// The goals that are limited to other rows go too.
+void keep_only_fault(const std::string& name, Design& design) {
+  design.only_fault = name;
+  std::erase_if(design.faults,
+                [&](const ReviewFault& fault) { return fault.kind != ReviewFault::Kind::none && fault.name != name; });
+  std::erase_if(design.goals, [&](const ReviewGoal& goal) {
+    return goal.kind == ReviewGoal::Kind::conditions &&
+           std::ranges::none_of(design.faults, [&](const ReviewFault& fault) { return goal.applies_to(fault); });
+  });
+}
+
 }  // namespace
+
+bool Design::has_alerts() const { return scenario->monitoring && !scenario->monitoring->alerts.empty(); }
 
 void require_traffic(const Scenario& scenario) {
   if (scenario.outside)
@@ -118,10 +132,7 @@ Design read_design(const ReviewSource& source, const ScenarioPtr& variant, Diagn
   design.faults =
       review_faults(find_review_key(design.tree, "faults"), design.traffic.bursts, has_own_run, diagnostics);
   design.goals = review_goals(find_review_key(design.tree, "goals"), design.faults, *variant, diagnostics);
-  if (!source.only_fault.empty())
-    std::erase_if(design.faults, [&](const ReviewFault& fault) {
-      return fault.kind != ReviewFault::Kind::none && fault.name != source.only_fault;
-    });
+  if (!source.only_fault.empty()) keep_only_fault(source.only_fault, design);
   return design;
 }
 

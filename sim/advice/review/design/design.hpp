@@ -29,6 +29,7 @@ struct Design {
   // The table:
   std::vector<ReviewFault> faults;  // one for each row
   std::vector<ReviewGoal> goals;    // the last one stands for the scenario's own `expect`
+  std::string only_fault;           // see ReviewSource
 
   // The traffic:
   SteadyTraffic traffic;
@@ -44,6 +45,7 @@ struct Design {
   std::uint64_t cycle_length = 3;
   std::uint64_t default_seed_count = 3;  // the number of runs of a row; it is at most `cycle_length`
 
+  bool has_alerts() const;
   /// The index of the goal that has the scenario's own expectations.
   std::size_t goal_of_expectations() const { return goals.size() - 1; }
 };

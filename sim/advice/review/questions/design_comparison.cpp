@@ -56,6 +56,7 @@ class SettingsComparison {
 
   static std::optional<std::string> value_text(const Node* node, const std::string& path, const Design& design) {
     if (node == nullptr) return current_value(KeyPath::parse(path), *design.scenario);
+    if (node->kind == Node::Kind::nothing) return "null";
     return node->is_text() ? node->text : yaml_text(*node, YamlStyle::one_line);
   }
 
@@ -79,14 +80,15 @@ class RowComparison {
       : before_{before}, after_{after}, row_{row} {}
 
   void run() {
-    const bool has_both = has_run(before_, row_.before) && has_run(after_, row_.after);
-    if (!has_both) {
-      if (has_run(before_, row_.before) || has_run(after_, row_.after)) row_.differences.emplace_back();
+    const bool was_tested = is_tested(before_, row_.before), is_tested_now = is_tested(after_, row_.after);
+    if (!was_tested || !is_tested_now) {
+      if (was_tested || is_tested_now) row_.differences.emplace_back();
       return;
     }
     for (const HarmKind kind : {HarmKind::missing, HarmKind::duplicates, HarmKind::order, HarmKind::repeated_work})
       compare_harm(kind);
     compare_times();
+    compare_alerts();
     for (const ReviewGoal& goal : after_.design.goals)
       if (goal.kind >= ReviewGoal::Kind::conditions)
         add(verdict_change(goal.name), {.subject = RowDifference::Subject::goal, .goal = goal.name});
@@ -97,8 +99,8 @@ class RowComparison {
  private:
   using Direction = RowDifference::Direction;
 
-  static bool has_run(const DesignReview& review, std::optional<std::size_t> row) {
-    return row && review.rows[*row].worst_run() != nullptr;
+  static bool is_tested(const DesignReview& review, std::optional<std::size_t> row) {
+    return row && review.rows[*row].worst_run() != nullptr && review.rows[*row].verdict() != RowVerdict::not_tested;
   }
 
   const ReviewRow& old_row() const { return before_.rows[row_.before.value()]; }
@@ -164,6 +166,19 @@ class RowComparison {
         add(direction, {.subject = kSubject, .figure = part});
   }
 
+  void compare_alerts() {
+    const auto lacks_alert = [](const ReviewRow& row) {
+      return std::ranges::any_of(row.runs, &ReviewedRun::lacks_alert);
+    };
+    const auto raises_alert = [&](const ReviewRow& row) {
+      return !lacks_alert(row) && std::ranges::any_of(row.runs, &ReviewedRun::first_alert);
+    };
+    if (raises_alert(old_row()) && lacks_alert(new_row()))
+      add(Direction::worse, {.subject = RowDifference::Subject::alert});
+    if (lacks_alert(old_row()) && raises_alert(new_row()))
+      add(Direction::better, {.subject = RowDifference::Subject::alert});
+  }
+
   const DesignReview &before_, &after_;
   ComparedRow& row_;
 };
@@ -189,7 +204,10 @@ DesignComparison compare_designs(const DesignReview& before, const DesignReview&
   for (const std::string& name : names) {
     ComparedRow row{.before = row_named(before, name), .after = row_named(after, name)};
     const RowVerdict old_verdict = verdict_of_row(before, row.before), new_verdict = verdict_of_row(after, row.after);
-    if (old_verdict == RowVerdict::pending || new_verdict == RowVerdict::pending) continue;
+    if (old_verdict == RowVerdict::pending || new_verdict == RowVerdict::pending) {
+      ++comparison.unfinished_rows;
+      continue;
+    }
     if (old_verdict == RowVerdict::not_applicable && new_verdict == RowVerdict::not_applicable) continue;
     RowComparison{before, after, row}.run();
     comparison.rows.push_back(std::move(row));

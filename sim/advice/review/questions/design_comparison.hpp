@@ -23,6 +23,7 @@ struct RowDifference {
     harm,    // the worst harm of the kind `harm`
     figure,  // the highest value of `figure`
     goal,    // the verdict on the goal with the name `goal`, which has conditions
+    alert,   // whether an alert fires when one is needed
     test,    // whether the row applies and is tested
   };
   Direction direction = Direction::other;
@@ -40,6 +41,7 @@ struct ComparedRow {
 struct DesignComparison {
   std::vector<ChangedSetting> settings;
   std::vector<ComparedRow> rows;  // those that apply to either design, and are finished in both
+  std::size_t unfinished_rows = 0;
 };
 
 /// A figure differs if its values with the seeds of one design all lie clearly above those of the other. A row whose

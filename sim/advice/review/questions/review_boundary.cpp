@@ -50,10 +50,13 @@ class BoundarySearch {
         found_{found},
         question_{found.question} {}
 
-  void run() {
+  void run(const ReviewListener& listener) {
     const std::size_t end = question_.values.size();
     for (const std::size_t position : {question_.first_wanted, end - 1}) review_with(position);  // it can throw
-    review_wholly(first_position());
+    const std::size_t first = first_position();
+    if (listener.scales_are_known) listener.scales_are_known(tried(first).review);
+    review_wholly(first);
+    if (listener.rows_are_known) listener.rows_are_known(tried(first).review);
     search(question_.first_wanted, end);
     bool has_gone_down = false;
     do {
@@ -154,7 +157,7 @@ class BoundarySearch {
     for (const BoundaryRange& range : ranges)
       if (!range.fails) wanted.insert(wanted.end(), {range.first, range.last});
     for (const BoundaryRange& range : ranges)
-      if (range.fails && ranges.size() > 1) wanted.push_back(found_.shown_failure(range));
+      if (range.fails) wanted.push_back(found_.shown_failure(range));
     const auto open = std::ranges::find_if(wanted, [&](std::size_t at) { return !found_.tried.at(at).is_whole; });
     if (open == wanted.end()) return false;
     review_wholly(*open);
@@ -207,12 +210,12 @@ Review ReviewBoundary::as_review() const {
 }
 
 ReviewBoundary find_boundary(const Review& original, BoundaryQuestion question, const ReviewChoice& choice,
-                             const JudgeHost& host) {
+                             const JudgeHost& host, const ReviewListener& listener) {
   INVARIANT(original.designs.size() == 1, "a search has one design");
   ReviewBoundary found{std::move(question)};
   check_own_faults(original);
   try {
-    BoundarySearch{original, choice, host, found}.run();
+    BoundarySearch{original, choice, host, found}.run(listener);
   } catch (const RunStopped& stopped) {
     found.stop = stopped;
     std::erase_if(found.tried, [](const auto& entry) { return !entry.second.is_probed && !entry.second.fails(); });

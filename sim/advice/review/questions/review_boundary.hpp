@@ -56,8 +56,9 @@ struct ReviewBoundary {
   Review as_review() const;
 };
 
-/// `original` has one design. Throws OutputError if a value makes the design invalid.
+/// `original` has one design. Throws OutputError if a value makes the design invalid. The listener gets only the first
+/// whole review.
 ReviewBoundary find_boundary(const Review& original, BoundaryQuestion question, const ReviewChoice& choice,
-                             const JudgeHost& host);
+                             const JudgeHost& host, const ReviewListener& listener = {});
 
 }  // namespace kafkasim::sim

@@ -14,7 +14,7 @@ namespace kafkasim::sim {
 namespace {
 
 // A review takes about this much CPU time for each batch that the producers send in a second.
-constexpr Duration kReviewTimeOfBatchRate = 40ms;
+constexpr Duration kReviewTimeOfBatchRate = 80ms;
 // A design with fewer batches in a second takes only some seconds at full size.
 constexpr double kLeastBatchRateToScale = 250;
 
@@ -32,7 +32,11 @@ double batch_rate_of(const ProducerSpec& producer) {
   if (producer.key.keys > 1 || producer.partition.kind == PartitionChoice::Kind::round_robin) return records;
   const double full_batches =
       records * static_cast<double>(mean_record_bytes(producer)) / std::max(1, producer.config.batch_size);
-  const double lingered_batches = 1s / std::chrono::duration<double>{std::max<Duration>(producer.config.linger, 1ms)};
+  // librdkafka changes the partition after a time, and each partition has its own batch.
+  const ProducerConfig& config = producer.config;
+  const Duration open_time =
+      config.client.is_librdkafka() ? std::min(config.linger, config.librdkafka.sticky_linger) : config.linger;
+  const double lingered_batches = 1s / std::chrono::duration<double>{std::max<Duration>(open_time, 1ms)};
   return std::min(records, std::max(full_batches, lingered_batches) + records / kRecordsLikeOneBatch);
 }
 

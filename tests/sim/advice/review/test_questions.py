@@ -20,6 +20,7 @@ monitoring:
   alerts:
     Replicas: { when: under_replicated() > 0, for: 5s }
     Always: { when: members(billing) > 1, for: 1min }
+    Count: { when: sent(shop) > 250 }
 """
 
 
@@ -122,6 +123,22 @@ def test_one_fault_has_the_runs_of_the_whole_review(folder):
     among_others = folder.review(text=LIGHT, only=["broker-freeze", "deploy"])
     assert (list(rows(alone)), alone["verdict"]) == (["none", "broker-freeze"], "pass")
     assert rows(alone)["broker-freeze"] == rows(among_others)["broker-freeze"]
+
+
+@pytest.mark.parametrize("more", [[], ["--boundary", "members=2..3"], ["s.yaml"]])
+def test_a_fault_that_does_not_apply_is_no_pass(folder, more):
+    assert folder.run("review", "s.yaml", "--fault", "zone", "--seeds", "1", *more, text=LIGHT).returncode == 4
+
+
+def test_one_fault_leaves_out_the_goals_of_other_rows(folder):
+    text = LIGHT + 'review: { goals: { Writes: { broker-crash: "outage(shop) < 1s" } } }\n'
+    assert folder.review(text=text, more=["--fault", "dropped-acks", "--seeds", "1"])["verdict"] == "pass"
+
+
+def test_a_removed_alert_makes_a_row_worse(folder):
+    alert = "monitoring: { every: 1s, alerts: { Late: { when: lag(billing) > 10 } } }\n"
+    review = json.loads(compare(folder, LIGHT + alert, LIGHT, "--fault", "member-crash", "--json").stdout)
+    assert [(row["fault"], row["change"]) for row in review["comparison"]["rows"]] == [("member-crash", "worse")]
 
 
 def test_a_row_has_its_first_alert(folder):

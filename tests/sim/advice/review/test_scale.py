@@ -91,6 +91,19 @@ def test_an_alert_on_a_lag_fires_at_the_time_of_the_full_size(folder):
     assert model["alert"]["delay"] == pytest.approx(full["alert"]["delay"], abs=2)
 
 
+def test_a_model_must_need_the_real_time_for_a_backlog(folder):
+    # Each poll takes 200 ms and gets one small fetch. Batch headers fill most of a real fetch, but not that of a model.
+    sets = ["value.size=20B", "linger.ms=0", "process=0s", "process.poll=200ms", "max.partition.fetch.bytes=2048"]
+    assert only_run(folder, "none", *sets)["scale"] < 5
+    assert only_run(folder, "none", *sets, "max.partition.fetch.bytes=1048576")["scale"] == 10
+
+
+def test_a_buffer_that_may_be_full_is_tested_at_full_size(folder):
+    # Twice the records of a 9 s outage take 0.86 MB, and the open batches of six partitions 0.59 MB.
+    sets = ["max.block.ms=100", "buffer.memory=1200000"]
+    assert only_run(folder, "broker-crash", *sets)["scale"] == 1
+
+
 def test_short_transactions_keep_the_full_size(folder):
     sets = ["producers.shop.transaction={ every: 20 records }", "producers.shop.config.transactional.id=tx"]
     assert only_run(folder, "none", *sets)["scale"] == 1
