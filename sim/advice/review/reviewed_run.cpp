@@ -50,9 +50,9 @@ const RaisedAlert* ReviewedRun::first_alert() const {
 }
 
 bool ReviewedRun::lacks_alert() const {
-  constexpr Duration kLongWait = 30s;
+  constexpr Duration kWaitThatNeedsAlert = 30s;
   const FigureValue* recovery = highest_value(outcome.figures, Figure::step_recovery);
-  const bool waits_long = recovery != nullptr && Duration{recovery->amount} > kLongWait;
+  const bool waits_long = recovery != nullptr && Duration{recovery->amount} > kWaitThatNeedsAlert;
   const bool has_harm =
       std::ranges::any_of(harms, [](const ReviewedHarm& harm) { return !harm.is_deduplicated() && !harm.is_accepted; });
   return first_alert() == nullptr && (has_harm || fails_any_goal() || waits_long);

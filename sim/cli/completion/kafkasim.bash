@@ -104,9 +104,11 @@ _kafkasim() {
         --log --max-events --timeout" ;;
     review)
       options="
-        --variant --set --vary --seeds --fix --scale --table --out --json --jobs --max-events --timeout --help"
+        --variant --set --vary --seeds --fault --fix --boundary --precision --scale --table --out --json --jobs
+        --max-events --timeout --help"
       with_value="
-        --variant --set --vary --seeds --scale --table --out -o --jobs --max-events --timeout" ;;
+        --variant --set --vary --seeds --fault --boundary --precision --scale --table --out -o --jobs --max-events
+        --timeout" ;;
     new)
       options="
         --out --help"
@@ -284,6 +286,7 @@ _kafkasim() {
     case "$command $arguments" in
       "run "*) paths=files words="$lessons" ;;
       "review 0") paths=files words="$lessons" ;;
+      "review 1") paths=files words="" ;;
       "new 0") paths=none words="$lessons" ;;
       "check "*) paths=files words="$lessons" ;;
       "exercise "*) paths=files words="" ;;

@@ -163,8 +163,8 @@ class ComparisonWords {
 };
 
 std::string shown_label(const std::string& label) {
-  constexpr std::size_t kMaxLabelWidth = 48;
-  return cut_short(printable_line(label), kMaxLabelWidth);
+  constexpr std::size_t kMaxComparedLabel = 48;
+  return cut_short(printable_line(label), kMaxComparedLabel);
 }
 
 std::string changed_rows_text(const ComparisonWords& words, const TextOptions& options) {

@@ -145,7 +145,8 @@ std::optional<Slide> ownership_slide(const std::vector<RunData>& runs, const Sli
   for (HeaderItem& item : header.front().faults)
     for (TimeBar& bar : item.bars) bar.colour = Palette::mid_grey;  // the runs have no colours here
   const std::vector<Panel> strips = header_strips(header, x, width);
-  Panel strip = strips.empty() ? Panel{.rows = {{0, ""}}, .framed = false} : strips.front();
+  Panel strip{.rows = {{0, ""}}, .framed = false};
+  if (!strips.empty()) strip = strips.front();
   strip.height = std::max(strip.height, 1.3);
   strip.labels.push_back(
       {x.high + 2.2 * em, strip.height - 0.6, "Partition pauses, sum", Palette::black, TextLabel::Style::bold});
