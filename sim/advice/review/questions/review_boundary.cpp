@@ -190,10 +190,10 @@ std::size_t ReviewBoundary::shown_failure(const BoundaryRange& failing) const {
 }
 
 std::optional<std::size_t> ReviewBoundary::answer() const {
-  const std::vector<BoundaryRange> all = ranges();
-  if (all.empty() || (all.size() == 1 && all.front().fails)) return std::nullopt;
-  if (all.front().fails) return all[1].first;
-  return all.size() > 1 || is_load_factor(question.path) ? all.front().last : all.front().first;
+  const std::vector<BoundaryRange> spans = ranges();
+  if (spans.empty() || (spans.size() == 1 && spans.front().fails)) return std::nullopt;
+  if (spans.front().fails) return spans[1].first;
+  return spans.size() > 1 || is_load_factor(question.path) ? spans.front().last : spans.front().first;
 }
 
 Review ReviewBoundary::as_review() const {

@@ -24,6 +24,14 @@ bool is_time_near(Duration time, Duration bound) {
   return std::chrono::abs(time - bound) <= std::max(kLeastMargin, bound * kNearPercent / 100);
 }
 
+// A recovery is judged per step only if the clients have caught up between the steps. After a long step they may have
+// done so only just, and not at full size.
+bool is_step_in_doubt(Duration step, Duration bound, const FaultRun& run) {
+  const FigureValue* whole = highest_value(run.figures, Figure::recovery);
+  const bool holds_only_per_step = step <= bound && whole != nullptr && Duration{whole->amount} > bound;
+  return is_time_near(step, bound) || (holds_only_per_step && step > bound / 2);
+}
+
 // A count that may exceed its bound is never decided by the model, whose number would be a wrong reason. A small count
 // of the model is uncertain by a few records.
 bool is_count_clearly_below(std::int64_t model_count, std::int64_t factor, std::int64_t bound) {
@@ -31,13 +39,15 @@ bool is_count_clearly_below(std::int64_t model_count, std::int64_t factor, std::
   return (model_count + kUncertainRecords) * factor < bound / 100 * (100 - kNearPercent);
 }
 
-bool is_check_in_doubt(const MeasuredCheck& check, std::int64_t factor) {
+bool is_check_in_doubt(const MeasuredCheck& check, std::int64_t factor, const FaultRun& run) {
   const ModelJudgement judgement = model_judgement_of(check.condition.get());
   // scale_obstacle_of_row() has accepted all conditions, so one without a bound is exact. Alternatives have no line.
   if (judgement != ModelJudgement::time_bound && judgement != ModelJudgement::count_bound) return false;
   // The condition of a row without a disturbance has no recovery time to compare.
   if (!check.measured.is_number()) return !include_recovery_time(metrics_of(check.condition.get()));
   const Value& bound = check.condition->comparison.right.value;
+  if (include_recovery_time(metrics_of(check.condition.get())))
+    return is_step_in_doubt(Duration{check.measured.number}, Duration{bound.number}, run);
   if (judgement == ModelJudgement::time_bound)
     return is_time_near(Duration{check.measured.number}, Duration{bound.number});
   return !is_count_clearly_below(check.measured.number / check.measured.divisor, factor, bound.number / bound.divisor);
@@ -162,11 +172,12 @@ std::vector<ModelDoubt> doubts_about(const Design& design, const ReviewFault& fa
                                      const ReviewedRun& run) {
   std::vector<ModelDoubt> doubts;
   for (const MeasuredCheck& check : run.outcome.checks)
-    if (is_check_in_doubt(check, run.scale.highest_factor()))
+    if (is_check_in_doubt(check, run.scale.highest_factor(), run.outcome))
       doubts.push_back({.kind = ModelDoubt::Kind::near_bound, .goal = check.goal});
 
   const FigureValue* recovery = highest_value(run.outcome.figures, Figure::step_recovery);
-  const bool recovers_near_goal = recovery != nullptr && is_time_near(Duration{recovery->amount}, kRecoveryGoal);
+  const bool recovers_near_goal =
+      recovery != nullptr && is_step_in_doubt(Duration{recovery->amount}, kRecoveryGoal, run.outcome);
   const std::set<HarmKind> missed_harms = harms_that_model_can_miss(design, fault, scenario, run);
   for (std::size_t index = 0; index < design.goals.size(); ++index) {
     const ReviewGoal& goal = design.goals[index];

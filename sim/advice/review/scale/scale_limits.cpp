@@ -158,16 +158,22 @@ bool repeats_keys_too_soon(const Scenario& scenario, const ProducerSpec& produce
   return differs && has_group_that_reorders_keys(scenario, producer);
 }
 
-// The logs of a model have fewer batch headers and compress better, so they reach a limit of their size later.
-bool can_reach_retention_bytes(const Scenario& scenario, const ConnectedClients& part, const TopicSpec& topic) {
-  constexpr double kSecondsOfLongRun = 900;
+// The logs of a model have fewer batch headers and compress better, so they reach a limit of their size later. The size
+// of a segment matters too, because retention and compaction remove records only from full segments.
+LimitingKey setting_that_limits(const Scenario& scenario, const ConnectedClients& part, const TopicSpec& topic) {
+  constexpr int kSecondsOfLongRun = 900;
   double bytes = 0;
   for (const std::size_t index : part.producers) {
     const ProducerSpec& producer = scenario.producers[index];
     bytes += records_per_second(producer) * static_cast<double>(mean_record_bytes(producer) + kBatchHeaderBytes);
   }
-  const auto limit = static_cast<double>(topic.config.retention_bytes);
-  return limit >= 0 && limit * topic.partitions < bytes * kSecondsOfLongRun;
+  const auto can_reach = [&](std::int64_t limit) {
+    return limit >= 0 && static_cast<double>(limit) * topic.partitions < bytes * kSecondsOfLongRun;
+  };
+  const TopicConfig& config = topic.config;
+  if (can_reach(config.retention_bytes)) return "retention.bytes";
+  const bool removes_records_soon = config.compacts || config.retention < kSecondsOfLongRun * 1s;
+  return removes_records_soon && can_reach(config.segment_bytes) ? "segment.bytes" : "";
 }
 
 // Names what forbids the factor. The text is empty if nothing does.
@@ -175,9 +181,11 @@ std::string limit_at_factor(const Scenario& scenario, const ConnectedClients& pa
   if (const std::string alert = alert_that_limits(scenario, factor); !alert.empty()) return "the alert " + alert;
   const std::int64_t record_bytes = largest_mean_record(scenario, part) * factor;
   const std::int64_t broker_limit = largest_batch_of_brokers(scenario, part);
-  for (const TopicSpec& topic : scenario.topics)
-    if (part.topics.contains(topic.name) && can_reach_retention_bytes(scenario, part, topic))
-      return "the setting retention.bytes of topic " + topic.name;
+  for (const TopicSpec& topic : scenario.topics) {
+    if (!part.topics.contains(topic.name)) continue;
+    if (const LimitingKey setting = setting_that_limits(scenario, part, topic); !setting.empty())
+      return "the setting " + std::string{setting} + " of topic " + topic.name;
+  }
   for (const std::size_t index : part.groups) {
     const GroupSpec& group = scenario.consumers[index];
     for (const MemberSpec& member : group.members)

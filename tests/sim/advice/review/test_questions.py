@@ -67,14 +67,15 @@ def test_no_range_holds_by_its_probes_alone(folder):
     assert (ranges(review), review["boundary"]["answer"], review["verdict"]) == ([("2", "4", "fail")], None, "fail")
 
 
-@pytest.mark.parametrize(("rate", "records"), [
-    ("10/s", 150),
-    ("600/min", 150),
-    ('"on_off(20/s, 1s, 1s)"', 150),
-    ("[{ for: 5s, rate: 4/s }, { for: 5s, rate: 8/s..24/s }]", 150),
+# Each rate sends 100 records in 10 s.
+@pytest.mark.parametrize("rate", [
+    "10/s",
+    "600/min",
+    '"on_off(20/s, 1s, 1s)"',
+    "[{ for: 5s, rate: 4/s }, { for: 5s, rate: 8/s..24/s }]",
 ])
-def test_load_multiplies_each_form_of_a_rate(folder, rate, records):
-    text = DESIGN.replace("25/s", rate) + f"duration: 10s\nexpect: [sent(shop) between {records - 5} and {records + 5}]\n"
+def test_load_multiplies_each_form_of_a_rate(folder, rate):
+    text = DESIGN.replace("25/s", rate) + "duration: 10s\nexpect: [sent(shop) between 145 and 155]\n"
     assert folder.run("run", "s.yaml", "--set", "load=1.5", text=text).returncode == 0
 
 
@@ -105,7 +106,8 @@ def test_two_files_differ_in_their_settings_and_rows(folder):
     old = LIGHT.replace(", config: { min.insync.replicas: 2 }", "")
     done = compare(folder, old, LIGHT.replace("10000", "20000"), "--json", "--table", "page.md")
     review = json.loads(done.stdout)
-    assert [(one["before"], one["after"]) for one in review["comparison"]["settings"]] == [("1", "2"), ("10000", "20000")]
+    settings = review["comparison"]["settings"]
+    assert [(one["before"], one["after"]) for one in settings] == [("1", "2"), ("10000", "20000")]
     changes = {(row["fault"], row["change"]) for row in review["comparison"]["rows"]}
     assert {("last-copy", "better"), ("member-crash", "worse")} <= changes
     assert not {fault for fault, _ in changes} & {"none", "deploy"}

@@ -104,6 +104,21 @@ def test_a_buffer_that_may_be_full_is_tested_at_full_size(folder):
     assert only_run(folder, "broker-crash", *sets)["scale"] == 1
 
 
+@pytest.mark.parametrize(("retention", "scale"), [(30_000, 1), (3_600_000, 10)])
+def test_small_segments_keep_the_full_size_if_they_are_deleted_soon(folder, retention, scale):
+    sets = [f"orders.retention.ms={retention}", "orders.segment.bytes=1048576"]
+    assert only_run(folder, "none", *sets)["scale"] == scale
+
+
+def test_a_recovery_that_holds_only_per_step_is_decided_at_full_size(folder):
+    # Each step takes about 9 s, and the whole recovery about 24 s.
+    steps = "[{ freeze: broker 1, for: 8s }, { at: 20s, freeze: broker 1, for: 8s }]"
+    text = with_faults(goals="{ recovery: recovery(billing) < 15s }")
+    text = text.replace("faults: { ", f"faults: {{ Twice: {steps}, ")
+    [run] = rows(folder.review(text=text, more=["--seeds", "1"]))["twice"]["runs"]
+    assert (run["scale"], run["failures"]) == (1, [])
+
+
 def test_short_transactions_keep_the_full_size(folder):
     sets = ["producers.shop.transaction={ every: 20 records }", "producers.shop.config.transactional.id=tx"]
     assert only_run(folder, "none", *sets)["scale"] == 1
